@@ -4,15 +4,16 @@
  */
 import type { Logger } from 'pino';
 import { withTimeLimit } from '../time-limit.ts';
-import { createAttempts, type Attempt } from './attempts.ts';
+import { createAttempts } from './attempts.ts';
+import { createFileSaver, type SavedList } from './file-saver.ts';
 
-/** The longest time that a request waits for the query, and for the file. */
+/** The longest time that a request waits for the query. */
 const MAX_WAIT_MS = 2_000;
 /** Anybody can ask for an unknown row, so such requests cause at most one query in this time. */
 const MISS_PAUSE_MS = 1_000;
 
 export interface MirrorDeps<Row> {
-  readonly file: { readonly found: readonly Row[]; save(all: readonly Row[]): Promise<void> };
+  readonly file: SavedList<Row>;
   /** Calls `onEnd` after `durationMs`, unless this process ends before. */
   readonly startTimer: (durationMs: number, onEnd: () => void) => unknown;
   readonly log: Pick<Logger, 'warn' | 'info'>;
@@ -46,7 +47,7 @@ export function createMirror<Row>(
     works: `refreshing the cached ${name} works again`,
   });
   const indexed = (rows: readonly Row[]) => ({ rows, byKey: new Map(rows.map((row) => [keyOf(row), row])) });
-  const save = createSaver(file, attempt);
+  const save = createFileSaver(file, attempt);
   let known = indexed(file.found);
   let started = 0;
   let applied = 0;
@@ -78,21 +79,5 @@ export function createMirror<Row>(
       });
       return nextRefresh;
     },
-  };
-}
-
-/** Returns a function that writes the file if the rows have changed, or the last write has failed. */
-function createSaver<Row>(file: MirrorDeps<Row>['file'], attempt: Attempt): (rows: readonly Row[]) => Promise<void> {
-  let savedText: string | null = JSON.stringify(file.found);
-  return async (rows) => {
-    const text = JSON.stringify(rows);
-    if (text === savedText) return;
-    savedText = text;
-    // A write that only takes long is not repeated, or the writes would pile up while the disk hangs.
-    const saving = file.save(rows).catch((error: unknown) => {
-      savedText = null;
-      throw error;
-    });
-    await attempt('the file', () => withTimeLimit(MAX_WAIT_MS, saving));
   };
 }

@@ -1,5 +1,5 @@
 import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { pino } from 'pino';
 import { createRevocationList } from '../sessions/revocation-list.ts';
@@ -58,7 +58,7 @@ function serverWith(database: MemoryStore = memoryStore(), cache: MemoryStore = 
       nowMs: () => clock.ms,
       log,
     });
-    return { list, revocations };
+    return { list, revocations, file };
   };
   return { clock, state, database, cache, warnings, start, onDisk: () => onDisk };
 }
@@ -250,4 +250,30 @@ test('of two uses at the same time, one is accepted', async () => {
   const { revocations } = serverWith().start();
   const both = await Promise.all([revocations.spend('code', END), revocations.spend('code', END)]);
   expect(both.toSorted()).toEqual([false, true]);
+});
+
+test('a hanging disk does not keep a server from learning of revocations', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { start, cache, state } = serverWith();
+  state.isMain = false;
+  const { list, revocations, file } = start();
+  file.save = () => new Promise(() => undefined);
+  for (const jti of ['a', 'b']) {
+    cache.stored.set(jti, END);
+    await Promise.all([revocations.synchronize(true), vi.runAllTimersAsync()]);
+  }
+  expect([list.has('a'), list.has('b')]).toEqual([true, true]);
+});
+
+test("Redis' revocations count while PostgreSQL has not answered yet", async () => {
+  const { start, cache, database } = serverWith();
+  const { list, revocations } = start();
+  const { promise: slow, resolve: answer } = Promise.withResolvers<RevokedSession[]>();
+  database.store.list = () => slow;
+  cache.stored.set('a', END);
+  const running = revocations.synchronize(true);
+  await expect.poll(() => list.has('a')).toBe(true);
+  answer([]);
+  await running;
 });

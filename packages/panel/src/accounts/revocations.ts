@@ -18,6 +18,7 @@ import type { RevocationFile, RevocationStore, RevokedSession } from '../ports.t
 import { LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
 import { withTimeLimit } from '../time-limit.ts';
 import { createAttempts, type Attempt } from './attempts.ts';
+import { createFileSaver } from './file-saver.ts';
 
 export interface Revocations {
   /**
@@ -105,8 +106,9 @@ export function createRevocations(deps: RevocationDeps): Revocations {
 
   /** Reads Redis while `reading` reads the database. On main, gives Redis what it lacks. Returns the database's ids. */
   async function exchange(reading: Promise<RevokedSession[] | null> | null): Promise<Set<string> | null> {
-    const found = await Promise.all([reading, attempt('Redis', () => cache.list())]);
-    const [held, cached] = [learn(list, found[0]), learn(list, found[1])];
+    // Each answer counts at once, because the other store may hang.
+    const learnFrom = async (asked: typeof reading) => learn(list, await asked);
+    const [held, cached] = await Promise.all([learnFrom(reading), learnFrom(attempt('Redis', () => cache.list()))]);
     if (mayStore())
       for (const batch of batchesOf(lacking(list, cached))) await attempt('Redis', () => cache.add(batch));
     return held;
@@ -169,18 +171,10 @@ interface OwnCopy {
 /** Copies the revocations from the file into the list in memory. Returns functions that keep the file up to date. */
 function createOwnCopy({ list, file }: RevocationDeps, attempt: Attempt): OwnCopy {
   for (const { jti, endsAtMs } of file.found) list.add(jti, endsAtMs);
-  let savedText = JSON.stringify(file.found);
+  const save = createFileSaver(file, attempt);
   const own: OwnCopy = {
     inDatabase: new Set(file.found.filter(({ stored }) => stored).map(({ jti }) => jti)),
-    async save() {
-      const kept = list.living().map(([jti, endsAtMs]) => ({ jti, endsAtMs, stored: own.inDatabase.has(jti) }));
-      const text = JSON.stringify(kept);
-      if (text === savedText) return;
-      await attempt('the file', async () => {
-        await file.save(kept);
-        savedText = text;
-      });
-    },
+    save: () => save(list.living().map(([jti, endsAtMs]) => ({ jti, endsAtMs, stored: own.inDatabase.has(jti) }))),
   };
   return own;
 }

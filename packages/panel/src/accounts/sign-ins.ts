@@ -14,6 +14,7 @@ import type { SessionUser } from '../sessions/session.ts';
 import type { SignInFile, SignInStore } from '../ports.ts';
 import { withTimeLimit } from '../time-limit.ts';
 import { createAttempts, type Attempt } from './attempts.ts';
+import { createFileSaver } from './file-saver.ts';
 
 /** A list has at most this many sessions. A program may sign in for each of its calls. */
 const LISTED = 100;
@@ -129,7 +130,7 @@ function beginOf(sessionEndsAtMs: number): string {
 /** The new sessions that are not yet certainly in the local database. A file has them, too. */
 function createWaiting({ file, nowMs }: SignInsDeps, attempt: Attempt) {
   const byId = new Map(file.found.map((signIn) => [signIn.jti, signIn]));
-  let savedText = JSON.stringify([...byId.values()]);
+  const save = createFileSaver(file, attempt);
   return {
     all: () => [...byId.values()],
     add: (signIn: SignIn) => void byId.set(signIn.jti, signIn),
@@ -139,14 +140,6 @@ function createWaiting({ file, nowMs }: SignInsDeps, attempt: Attempt) {
     removeEnded() {
       for (const { jti, expires_at: end } of byId.values()) if (Date.parse(end) <= nowMs()) byId.delete(jti);
     },
-    /** Writes the file if its content has changed. */
-    async save() {
-      const text = JSON.stringify([...byId.values()]);
-      if (text === savedText) return;
-      await attempt('the file', async () => {
-        await file.save([...byId.values()]);
-        savedText = text;
-      });
-    },
+    save: () => save([...byId.values()]),
   };
 }
