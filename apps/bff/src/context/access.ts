@@ -16,7 +16,7 @@ import { storedTokenSchema } from '@proxpanel/contracts/accounts/api-tokens';
 import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/accounts/sessions';
 import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
 import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
-import { createPasswordLimiter } from '@proxpanel/panel/accounts/password-limiter';
+import { createAccountLimits } from '@proxpanel/panel/accounts/account-limits';
 import { createRevocations } from '@proxpanel/panel/accounts/revocations';
 import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
 import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
@@ -97,7 +97,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     }),
     secondFactors: createSecondFactors({ seal, revocations, nowMs }),
     signInQueue: createSignInQueue(),
-    passwordLimiter: createPasswordLimiter(nowMs),
+    accountLimits: createAccountLimits(nowMs),
     browsers: createDevices(nodeFile, clock, random),
   };
 }

@@ -15,7 +15,7 @@ export function registerTokenRoutes(register: Register, deps: TokenRouteDeps): v
     if (user.scope === 'cluster') {
       throw new Fault('ADMIN_ONLY', "This session began before the join: sign in again with one of main's accounts.");
     }
-    await requirePassword(deps, user.username, { own_password });
+    await requirePassword(deps, user, { own_password });
     return deps.apiTokens.create(wanted, user.username);
   });
   register('revokeToken', async ({ params, user }) => {

@@ -6,7 +6,7 @@ import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenedSession, SessionUser } from '../sessions/session.ts';
 import type { AccountChange, AccountStore, StoredUser } from '../ports.ts';
-import { readOwnAccount, requirePassword, type OwnAccountDeps } from './own-account.ts';
+import { readOwnAccount, requirePassword, type Caller, type OwnAccountDeps } from './own-account.ts';
 import { hashPassword } from './password.ts';
 import type { SignInDeps } from './sign-in.ts';
 
@@ -17,17 +17,17 @@ export interface ChangeAccountDeps extends SignInDeps, OwnAccountDeps {
 /** Faults: those of `requirePassword`; READ_ONLY. */
 export async function changeOwnPassword(
   deps: ChangeAccountDeps,
-  { username }: { readonly username: string },
+  caller: Caller,
   body: BodyOf<'changePassword'>,
 ): Promise<OpenedSession> {
-  const user = await requirePassword(deps, username, { current_password: body.current_password });
+  const user = await requirePassword(deps, caller, { current_password: body.current_password });
   const passwordHash = await deps.signInQueue.enter(true, (takeTurn) =>
     takeTurn(() => hashPassword(body.new_password)),
   );
   return changeOwnAccount(deps, user, { passwordHash });
 }
 
-/** Faults: those of `readOwnAccount`; READ_ONLY. */
+/** Faults: those of `readOwnAccount`; TOO_MANY_REQUESTS, READ_ONLY. */
 export async function endOtherSessions(deps: ChangeAccountDeps, session: SessionUser): Promise<OpenedSession> {
   const user = await readOwnAccount(deps, session.username);
   if (!deps.credentials.accepts(user, session)) throw new Fault('NOT_SIGNED_IN', 'Sign in first.');
@@ -39,11 +39,12 @@ export async function endOtherSessions(deps: ChangeAccountDeps, session: Session
  * calls this without a pause would get a session that outlives the owner's new password.
  */
 export async function changeOwnAccount(
-  { users, sessions }: Pick<ChangeAccountDeps, 'users' | 'sessions'>,
+  { users, sessions, accountLimits }: ChangeAccountDeps,
   checked: StoredUser,
   change: AccountChange,
 ): Promise<OpenedSession> {
   const { username, sessionsFromMs } = checked;
+  await accountLimits.countChange(username, change.passwordHash !== undefined || change.secondFactor !== undefined);
   const changed = await users.change(username, { ...change, ifSessionsFromMs: sessionsFromMs }, username);
   return sessions.issue(changed, changed.sessionsFromMs);
 }

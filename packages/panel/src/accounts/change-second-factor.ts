@@ -3,11 +3,7 @@ import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenedSession } from '../sessions/session.ts';
 import { changeOwnAccount, type ChangeAccountDeps } from './change-account.ts';
-import { requirePassword } from './own-account.ts';
-
-interface Caller {
-  readonly username: string;
-}
+import { requirePassword, type Caller } from './own-account.ts';
 
 /** Fault: DATABASE_DOWN. */
 export async function readSecondFactor(
@@ -27,22 +23,22 @@ export async function readSecondFactor(
  */
 export async function turnOnSecondFactor(
   deps: ChangeAccountDeps,
-  { username }: Caller,
+  caller: Caller,
   { current_password, secret, code }: BodyOf<'turnOnSecondFactor'>,
 ): Promise<{ session: OpenedSession; recoveryCodes: string[] }> {
-  const user = await requirePassword(deps, username, { current_password });
+  const user = await requirePassword(deps, caller, { current_password });
   if (user.secondFactor !== null) throw new Fault('DUPLICATE', 'The second factor is on already. Turn it off first.');
-  const { stored, recoveryCodes } = await deps.secondFactors.make(username, secret, code);
+  const { stored, recoveryCodes } = await deps.secondFactors.make(user.username, secret, code);
   return { session: await changeOwnAccount(deps, user, { secondFactor: stored }), recoveryCodes };
 }
 
 /** Faults: the same as above, but neither DUPLICATE nor NOT_AVAILABLE with a recovery code. */
 export async function turnOffSecondFactor(
   deps: ChangeAccountDeps,
-  { username }: Caller,
+  caller: Caller,
   { current_password, code }: BodyOf<'turnOffSecondFactor'>,
 ): Promise<OpenedSession> {
-  const user = await requirePassword(deps, username, { current_password });
+  const user = await requirePassword(deps, caller, { current_password });
   await deps.secondFactors.check(user, code, true);
   return changeOwnAccount(deps, user, { secondFactor: null });
 }

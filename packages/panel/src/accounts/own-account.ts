@@ -1,12 +1,15 @@
 /** Checks the caller's own account in the database before a change that must not outlast the caller's access. */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { StoredUser } from '../ports.ts';
-import type { PasswordLimiter } from './password-limiter.ts';
+import type { SessionUser } from '../sessions/session.ts';
+import type { AccountLimits } from './account-limits.ts';
 import { passwordMatches } from './password.ts';
 import type { SignInDeps } from './sign-in.ts';
 
+export type Caller = Pick<SessionUser, 'username' | 'jti'>;
+
 export interface OwnAccountDeps extends Pick<SignInDeps, 'users' | 'signInQueue' | 'credentials'> {
-  readonly passwordLimiter: PasswordLimiter;
+  readonly accountLimits: AccountLimits;
 }
 
 /**
@@ -37,14 +40,14 @@ export async function readOwnAccount(
  */
 export async function requirePassword<Field extends string>(
   deps: OwnAccountDeps,
-  username: string,
+  { username, jti }: Caller,
   typed: Readonly<Record<Field, string>>,
 ): Promise<StoredUser> {
   const [[field, password] = ['', '']] = Object.entries<string>(typed);
   return deps.signInQueue.enter(true, async (takeTurn) => {
     const user = await readOwnAccount(deps, username);
     const matches = (): Promise<boolean> => passwordMatches(user.passwordHash, password);
-    if (await takeTurn(() => deps.passwordLimiter(username, matches))) return user;
+    if (await takeTurn(() => deps.accountLimits.checkPassword(jti, matches))) return user;
     throw new Fault('BAD_CREDENTIALS', 'The present password is wrong.', { field });
   });
 }

@@ -44,7 +44,7 @@ export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown =
   });
   // A user who was switched off gets the same answer as an unknown user.
   if (user === null || !matches || !user.isActive) throw await wrongPassword(deps);
-  if (deps.credentials.isOutdated(user)) throw outdatedAccount('This account was changed on another server');
+  if (deps.credentials.isOutdated(user)) throw await revokedPassword(deps.users, user);
   await deps.secondFactors.check(user, typed.code, isKnown);
   return deps.sessions.issue(user, user.sessionsFromMs);
 }
@@ -60,6 +60,13 @@ async function wrongPassword({ accounts, credentials }: SignInDeps): Promise<Fau
   if (lacksChange()) await accounts.refreshAfterMiss();
   if (!lacksChange()) return new Fault('BAD_CREDENTIALS', 'The user name or the password is wrong.');
   return outdatedAccount('The user name or the password is wrong, or the account was changed on another server');
+}
+
+async function revokedPassword(users: UserStore, { username, sessionsFromMs }: StoredUser): Promise<Fault> {
+  // This server may have made the change itself, while it checked the password.
+  const hasChange = (await users.findByName(username))?.sessionsFromMs !== sessionsFromMs;
+  if (hasChange) return new Fault('BAD_CREDENTIALS', 'The account has just been changed. Sign in again.');
+  return outdatedAccount('This account was changed on another server');
 }
 
 function outdatedAccount(cause: string): Fault {

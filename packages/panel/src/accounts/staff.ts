@@ -1,9 +1,8 @@
 /** Lists, adds and changes the people who may sign in (docs/panel.md#people). */
-import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import type { Person } from '@proxpanel/contracts/accounts/staff';
 import type { AccountStore, StoredUser } from '../ports.ts';
-import { requirePassword, type OwnAccountDeps } from './own-account.ts';
+import { requirePassword, type Caller, type OwnAccountDeps } from './own-account.ts';
 import { hashPassword } from './password.ts';
 import { writeWithReply } from '../keyed-writes.ts';
 
@@ -19,10 +18,10 @@ export async function listPeople(deps: PeopleDeps): Promise<Person[]> {
 /** Adds an admin or a viewer, who can sign in at once. Faults: BAD_CREDENTIALS, DUPLICATE, READ_ONLY, DATABASE_DOWN. */
 export async function createPerson(
   deps: PeopleDeps,
-  user: User,
+  user: Caller,
   { username, role, password, own_password }: BodyOf<'createPerson'>,
 ): Promise<Person> {
-  await requirePassword(deps, user.username, { own_password });
+  await requirePassword(deps, user, { own_password });
   const passwordHash = await hashPassword(password);
   return writeWithReply(
     () => deps.users.insert({ username, role, passwordHash }, user.username),
@@ -37,11 +36,11 @@ export async function createPerson(
  */
 export async function changePerson(
   deps: PeopleDeps,
-  user: User,
+  user: Caller,
   username: string,
   { is_active: isActive, password, own_password }: BodyOf<'changePerson'>,
 ): Promise<Person> {
-  await requirePassword(deps, user.username, { own_password });
+  await requirePassword(deps, user, { own_password });
   const change = {
     ...(isActive === undefined ? {} : { isActive }),
     ...(password === undefined ? {} : { passwordHash: await hashPassword(password) }),

@@ -17,14 +17,18 @@ export interface CredentialDeps {
   readonly takesWrites: () => boolean;
 }
 
+/** The rule for a session whose value is not known. All sessions last equally long, so its end tells when it began. */
+export function beganAfterLastChange(account: Credentials, { sessionEndsAtMs }: SessionOrigin): boolean {
+  return sessionEndsAtMs - SESSION_LIFETIME_MS >= account.sessionsFromMs;
+}
+
 export function createCredentialRules({ isRevoked, takesWrites }: CredentialDeps): CredentialRules {
   const isOutdated = (account: Credentials): boolean => isRevoked(idOfCredentials(account));
   return {
     isOutdated,
-    accepts(account, { sessionsFromMs, sessionEndsAtMs }) {
-      // An older panel's token has no value. All sessions last equally long, so its end tells when it began.
-      if (sessionsFromMs === null)
-        return sessionEndsAtMs - SESSION_LIFETIME_MS >= account.sessionsFromMs && !isOutdated(account);
+    accepts(account, session) {
+      const { sessionsFromMs } = session;
+      if (sessionsFromMs === null) return beganAfterLastChange(account, session) && !isOutdated(account);
       if (sessionsFromMs < account.sessionsFromMs || isOutdated({ ...account, sessionsFromMs })) return false;
       // A secondary may be behind. A server that takes writes is behind only if it has missed a change, which revoked its value.
       return sessionsFromMs === account.sessionsFromMs || !takesWrites() || isOutdated(account);

@@ -34,6 +34,8 @@ export interface Token extends User {
   readonly begunBy: string;
   /** The account's value at the sign-in (docs/safety.md#credentials). null in a server token, and in an older panel's token. */
   readonly sessionsFromMs: number | null;
+  /** The id under which that value is revoked. It needs no account, so it also ends a session from before a join. */
+  readonly credentialsId: string | null;
 }
 
 export interface CheckedToken extends Token {
@@ -50,12 +52,13 @@ const claimsSchema = z.object({
   session_exp: z.int(),
   begun_by: z.string().optional(),
   sessions_from_ms: z.int().optional(),
+  credentials_id: z.string().optional(),
 });
 
 export function signToken(token: Token, keys: ServerKeys, nowMs: number): Promise<string> {
-  const { role, sessionEndsAtMs, begunBy, sessionsFromMs } = token;
+  const { role, sessionEndsAtMs, begunBy, sessionsFromMs, credentialsId } = token;
   const begun = begunBy === keys.public_key ? {} : { begun_by: begunBy };
-  const credentials = sessionsFromMs === null ? {} : { sessions_from_ms: sessionsFromMs };
+  const credentials = { sessions_from_ms: sessionsFromMs ?? undefined, credentials_id: credentialsId ?? undefined };
   return new SignJWT({ role, session_exp: sessionEndsAtMs / 1000, ...begun, ...credentials })
     .setProtectedHeader({ alg: 'EdDSA', typ: 'JWT', kid: keys.public_key })
     .setAudience(KINDS[token.kind].audience)
@@ -82,6 +85,7 @@ export function signAsServer(actor: string, keys: ServerKeys, nowMs: number, jti
     jti,
     begunBy: keys.public_key,
     sessionsFromMs: null,
+    credentialsId: null,
   } as const;
   return signToken({ ...token, expiresAtMs: endsAtMs, sessionEndsAtMs: endsAtMs }, keys, nowMs);
 }
@@ -113,16 +117,8 @@ export async function checkToken(
     const isWithinLimits = (exp - iat) * 1000 <= KINDS[kind].longestMs && iat * 1000 <= nowMs + CLOCK_SKEW_MS;
     if (!isWithinLimits) return null;
     const times = { expiresAtMs: exp * 1000, sessionEndsAtMs: sessionExp * 1000 };
-    return {
-      kind,
-      username,
-      role,
-      jti,
-      ...times,
-      begunBy,
-      signedBy,
-      sessionsFromMs: claims.data.sessions_from_ms ?? null,
-    };
+    const { sessions_from_ms: sessionsFromMs = null, credentials_id: credentialsId = null } = claims.data;
+    return { kind, username, role, jti, ...times, begunBy, signedBy, sessionsFromMs, credentialsId };
   } catch (error) {
     // An invalid token is expected (it has ended, or its key is not accepted). Any other error is a fault.
     if (error instanceof errors.JOSEError) return null;

@@ -18,7 +18,8 @@ import { LRUCache } from 'lru-cache';
 import type { ClockPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import type { ServerKeys } from '@proxpanel/cluster/ports/server-keys';
 import type { Account } from '../ports.ts';
-import type { CredentialRules, SessionOrigin } from './credentials.ts';
+import { idOfCredentials } from '../revocation-ids.ts';
+import { beganAfterLastChange, type CredentialRules, type SessionOrigin } from './credentials.ts';
 import type { RevocationList } from './revocation-list.ts';
 import {
   isWaitingForMainsCopy,
@@ -61,7 +62,7 @@ export interface Sessions {
    * @param notBeforeMs the user's `sessionsFromMs`, read together with the password that was checked. The tokens carry it. The
    *   session also counts as begun at this time at the earliest, because an older member goes by that.
    */
-  issue(user: User, notBeforeMs?: number): Promise<OpenedSession>;
+  issue(user: User & Partial<Pick<Account, 'createdAtMs'>>, notBeforeMs?: number): Promise<OpenedSession>;
   /**
    * Returns the user of a valid access token or server token. null if the token is not valid. If the same token was checked
    * before, this takes only microseconds.
@@ -117,7 +118,7 @@ export function createSessions(deps: SessionDeps): Sessions {
   };
 
   return {
-    async issue({ username, role }, notBeforeMs = 0) {
+    async issue({ username, role, createdAtMs = 0 }, notBeforeMs = 0) {
       const nowMs = clock.nowMs();
       const keys = keysOfNewSessions(nodeFile.get());
       const sessionEndsAtMs = Math.max(wholeSeconds(nowMs), wholeSeconds(notBeforeMs + 999)) + SESSION_LIFETIME_MS;
@@ -128,6 +129,7 @@ export function createSessions(deps: SessionDeps): Sessions {
         sessionEndsAtMs,
         begunBy: keys.public_key,
         sessionsFromMs: notBeforeMs,
+        credentialsId: idOfCredentials({ username, createdAtMs, sessionsFromMs: notBeforeMs }),
       };
       const refresh = { ...begun, kind: 'refresh', expiresAtMs: wholeSeconds(nowMs) + SESSION_LIFETIME_MS } as const;
       const refreshToken = await signToken(refresh, keys, nowMs);
@@ -151,8 +153,10 @@ export function createSessions(deps: SessionDeps): Sessions {
     isOpen({ jti, username, expires_at: end, begun_by: begunBy }) {
       const endsAtMs = Date.parse(end);
       const times = { expiresAtMs: endsAtMs, sessionEndsAtMs: endsAtMs };
-      const origin = { begunBy, signedBy: begunBy, sessionsFromMs: null };
-      return userOf(deps, { kind: 'refresh', jti, username, role: 'viewer', ...times, ...origin }) !== null;
+      const origin = { begunBy, signedBy: begunBy, sessionsFromMs: null, credentialsId: null };
+      // The record has no value. Listing a refused session is better than hiding one that works.
+      const byBeginning = { ...deps, credentials: { accepts: beganAfterLastChange } };
+      return userOf(byBeginning, { kind: 'refresh', jti, username, role: 'viewer', ...times, ...origin }) !== null;
     },
     async tokenForMain({ scope, role, username }, token) {
       if (scope === 'all' || role !== 'admin') return token;
@@ -200,7 +204,8 @@ function userOf(deps: SessionDeps, token: CheckedToken): SessionUser | null {
   // Also check the server on which the session began. When that server is removed from the cluster, its sessions end, even
   // if another server has renewed them.
   const origin = signerOf(file, token.begunBy, nowMs);
-  if (signer === null || origin === null || token.expiresAtMs <= nowMs || revocations.has(token.jti)) return null;
+  if (signer === null || origin === null || token.expiresAtMs <= nowMs) return null;
+  if (revocations.has(token.jti) || (token.credentialsId !== null && revocations.has(token.credentialsId))) return null;
   const { jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs } = token;
   const session = { jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs, scope: origin.scope };
   if (token.kind === 'server') return { ...session, role: 'admin', username: nameOfServers(token, signer, file) };
@@ -246,7 +251,7 @@ async function signAccess(
   nowMs: number,
 ): Promise<IssuedSession> {
   const expiresAtMs = Math.min(wholeSeconds(nowMs) + ACCESS_LIFETIME_MS, session.sessionEndsAtMs);
-  const { username, role, jti, sessionEndsAtMs, sessionsFromMs, begunBy } = session;
+  const { username, role, jti, sessionEndsAtMs, sessionsFromMs, begunBy, credentialsId } = session;
   const user = { username, role, jti, expiresAtMs, sessionEndsAtMs, sessionsFromMs };
-  return { token: await signToken({ ...user, kind: 'access', begunBy }, keys, nowMs), user };
+  return { token: await signToken({ ...user, kind: 'access', begunBy, credentialsId }, keys, nowMs), user };
 }

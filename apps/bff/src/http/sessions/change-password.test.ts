@@ -74,3 +74,17 @@ test('an account that was just disabled confirms nothing with its password', asy
   const body = { current_password: PASSWORDS.reseller, new_password: NEW };
   expect((await app.ask('POST', '/api/auth/password', { token, body })).json.code).toBe('NOT_SIGNED_IN');
 });
+
+test('a thief can neither sign the owner out for ever, nor hold up a new password by guessing', async () => {
+  const app = await startTestApp();
+  let { token } = await signIn(app, PASSWORDS.reseller);
+  const signOutOthers = () => app.ask('POST', '/api/auth/end-other-sessions', { token, body: {} });
+  const change = (as: string, password: string) =>
+    app.ask('POST', '/api/auth/password', { token: as, body: { current_password: password, new_password: NEW } });
+  for (let round = 0; round < 20; round += 1) ({ token } = (await signOutOthers()).json);
+  expect((await signOutOthers()).status).toBe(429);
+  for (let round = 0; round < 10; round += 1) await change(token, 'guess');
+  expect((await change(token, 'guess')).status).toBe(429);
+  const owner = await signIn(app, PASSWORDS.reseller);
+  expect([(await change(owner.token, PASSWORDS.reseller)).status, await me(app, token)]).toEqual([200, 401]);
+});

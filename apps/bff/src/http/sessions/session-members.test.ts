@@ -66,6 +66,7 @@ test('from its removal on nothing that a member has signed counts: begun, renewe
     kind: 'refresh',
     jti: 'j',
     sessionsFromMs: 0,
+    credentialsId: null,
     begunBy: keysOf[1].public_key,
   } as const;
   const forgedRefresh = await signToken(forged, keysOf[3], main.clock.ms);

@@ -2,6 +2,7 @@ import { ACCESS_LIFETIME_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/ac
 import { SignJWT } from 'jose';
 import { expect, test, vi } from 'vitest';
 import { makeServerKeys, privateKeyOf } from '@proxpanel/cluster/ports/server-keys';
+import { idOfCredentials } from '@proxpanel/panel/revocation-ids';
 import { signAsServer } from '@proxpanel/panel/sessions/session-token';
 import { startTestApp } from '../testing/test-app.ts';
 import { sessionsWith } from '../testing/test-ports.ts';
@@ -100,6 +101,31 @@ test('a session keeps the value of its sign-in through every renewal', async () 
   accounts.sessionsFromMs = clock.ms - 60_000;
   expect([await sessions.verify(token), await sessions.verify(renewed?.token ?? '')]).toEqual([null, null]);
   expect(await sessions.renew(refreshToken)).toBeNull();
+});
+
+test('a join does not revive a session whose credentials were revoked', async () => {
+  const { sessions, nodeFile, revocations, clock } = sessionsWith();
+  const eve = { username: 'eve', role: 'admin', createdAtMs: 7, sessionsFromMs: 1_000 } as const;
+  const [ended, current] = [await sessions.issue(eve, 1_000), await sessions.issue(eve, 2_000)];
+  revocations.add(idOfCredentials(eve), Infinity);
+  const until = new Date(clock.ms + 3_600_000).toISOString();
+  const former = { ...nodeFile.get().member_keys, verify_until: until, accounts: 'former' } as const;
+  nodeFile.change({ member_keys: makeServerKeys(), former_keys: [former] });
+  expect([await sessions.verify(ended.token), await sessions.renew(ended.refreshToken)]).toEqual([null, null]);
+  const renewed = await sessions.renew(current.refreshToken);
+  expect(await sessions.verify(renewed?.token ?? '')).toMatchObject({ role: 'admin', scope: 'cluster' });
+  revocations.add(idOfCredentials({ ...eve, sessionsFromMs: 2_000 }), Infinity);
+  expect(await sessions.verify(renewed?.token ?? '')).toBeNull();
+});
+
+test('a session with the new credentials is listed on a server that lacks them', async () => {
+  const { sessions, revocations, clock } = sessionsWith();
+  revocations.add(idOfCredentials({ username: 'ann', createdAtMs: 0, sessionsFromMs: 0 }), Infinity);
+  const { user, begunBy } = await sessions.issue(ann, clock.ms);
+  const record = { jti: user.jti, username: 'ann', expires_at: new Date(user.sessionEndsAtMs).toISOString() };
+  expect(sessions.isOpen({ ...record, begun_by: begunBy, address: '192.0.2.1', browser: null, system: null })).toBe(
+    true,
+  );
 });
 
 test('a password that the command line has just set gives a session at once', async () => {

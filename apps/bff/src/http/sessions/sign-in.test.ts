@@ -7,7 +7,7 @@ import { hashPassword, passwordMatches } from '@proxpanel/panel/accounts/passwor
 import type { SecondFactors } from '@proxpanel/panel/accounts/second-factor';
 import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
 import { signIn } from '@proxpanel/panel/accounts/sign-in';
-import type { StoredUser } from '@proxpanel/panel/ports';
+import type { StoredUser, UserStore } from '@proxpanel/panel/ports';
 
 const WRONG = { error: 'The user name or the password is wrong.', code: 'BAD_CREDENTIALS' };
 
@@ -133,4 +133,22 @@ test('hashes are argon2id', async () => {
     true,
     false,
   ]);
+});
+
+test('a sign-in that overlaps a change on the same server does not blame another server', async () => {
+  const user = { username: 'ann', role: 'admin', isActive: true, createdAtMs: 0, secondFactor: null } as const;
+  const passwordHash = await hashPassword('right password');
+  const refusalWith = (values: number[]) => {
+    const findByName = async () => ({ ...user, passwordHash, sessionsFromMs: values.shift() ?? 0 });
+    const deps = {
+      ...sessionsWith(),
+      users: nothing<UserStore>({ findByName, count: async () => 1 }),
+      credentials: createCredentialRules({ isRevoked: () => true, takesWrites: () => true }),
+      signInQueue: createSignInQueue(),
+      secondFactors: nothing<SecondFactors>(),
+    };
+    return signIn(deps, { username: 'ann', password: 'right password' });
+  };
+  await expect(refusalWith([1_000, 2_000])).rejects.toThrow('has just been changed');
+  await expect(refusalWith([1_000, 1_000])).rejects.toThrow('proxpanel-cluster user password NAME');
 });

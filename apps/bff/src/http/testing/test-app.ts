@@ -12,7 +12,7 @@ import { createClock, random } from '@proxpanel/adapters/host/clock';
 import { createLogger } from '@proxpanel/adapters/log';
 import { createAccountList, refreshingAfterChanges, type AccountList } from '@proxpanel/panel/accounts/account-list';
 import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
-import { createPasswordLimiter } from '@proxpanel/panel/accounts/password-limiter';
+import { createAccountLimits } from '@proxpanel/panel/accounts/account-limits';
 import { hashPassword } from '@proxpanel/panel/accounts/password';
 import { memorySubscribers } from '@proxpanel/panel/testing/memory-subscribers';
 import type {
@@ -208,7 +208,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     ...refreshingAfterChanges({ users: userStore(state), resellers: nothing<ResellerStore>() }, accounts, revocations),
     accounts,
     credentials,
-    passwordLimiter: createPasswordLimiter(Date.now),
+    accountLimits: createAccountLimits(Date.now),
     signInQueue: createSignInQueue(),
     secondFactors: createSecondFactors({ seal, revocations, nowMs: () => state.nowMs }),
     browsers,
