@@ -62,8 +62,9 @@ async function forge(
   { sub = 'admin', aud = 'proxpanel' } = {},
 ): Promise<string> {
   const at = Math.floor(Date.now() / 1000);
-  const end = at + lifetimeSeconds;
-  return new SignJWT({ sub, role: 'admin', aud, jti: crypto.randomUUID(), iat: at, exp: end, session_exp: end })
+  // The session begins now. One from before the account existed would be refused anyway.
+  const times = { iat: at, exp: at + lifetimeSeconds, session_exp: at + monthSeconds };
+  return new SignJWT({ sub, role: 'admin', aud, jti: crypto.randomUUID(), ...times })
     .setProtectedHeader({ alg: 'EdDSA', kid: by.public_key })
     .sign(privateKeyOf('Ed25519', by));
 }

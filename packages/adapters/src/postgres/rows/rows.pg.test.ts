@@ -241,7 +241,8 @@ test('users, subscribers and revoked tokens are kept, found and counted', async 
     role: 'admin',
     passwordHash: '$argon2id$x',
     isActive: true,
-    sessionsFromMs: 0,
+    createdAtMs: expect.any(Number),
+    sessionsFromMs: expect.any(Number),
     secondFactor: null,
   });
   expect(await users.findByName('Admin')).toBeNull();
