@@ -27,7 +27,7 @@ export async function readOwnAccount(
   if (!credentials.isOutdated(user)) return user;
   const sentence =
     'Your account was changed on another server, and this server lacks the change. You need a new password first: ' +
-    'ask an admin, or run `proxpanel-cluster user password NAME` on main.';
+    'ask an admin, or run "proxpanel-cluster user password NAME" on main.';
   throw new Fault('BLOCKED', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
 }
 

@@ -71,8 +71,8 @@ async function revokedPassword(users: UserStore, { username, sessionsFromMs }: S
 
 function outdatedAccount(cause: string): Fault {
   const sentence =
-    `${cause}, and this server lacks the change. Sign in on main. If there is no main, run \`proxpanel-cluster promote\`. ` +
-    'If main refuses too, run `proxpanel-cluster user password NAME` there.';
+    `${cause}, and this server lacks the change. Sign in on main. If there is no main, run "proxpanel-cluster promote". ` +
+    'If main refuses too, run "proxpanel-cluster user password NAME" there.';
   return new Fault('BAD_CREDENTIALS', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
 }
 
