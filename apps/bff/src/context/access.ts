@@ -14,6 +14,7 @@ import type { RedisConnection } from '@proxpanel/adapters/redis/redis-connection
 import type { ClockPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import { storedTokenSchema } from '@proxpanel/contracts/accounts/api-tokens';
 import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/accounts/sessions';
+import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
 import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
 import { createAccountLimits } from '@proxpanel/panel/accounts/account-limits';
@@ -34,6 +35,7 @@ export interface AccessSurroundings {
   readonly random: RandomPort;
   readonly nodeFile: NodeFilePort;
   readonly connections: Connections;
+  readonly commands: Pick<HostCommands, 'in_panel'>;
   /** Returns true when this server may take writes now. */
   readonly takesWrites: () => boolean;
   /** Tells main which sessions were signed out on this server. Does nothing when no other server is main. */
@@ -78,6 +80,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     ...refreshingAfterChanges({ users, resellers: createResellerStore(panel) }, accounts, revocations),
     accounts,
     credentials,
+    commands: surroundings.commands,
     sessions,
     revocations,
     signIns: createSignIns({

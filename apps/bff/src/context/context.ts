@@ -131,6 +131,7 @@ export async function createContext(
     random,
     nodeFile: cluster.nodeFile,
     connections: outside.connections,
+    commands: outside.own.commands,
     images: outside.uploads,
     takesWrites: () => cluster.roles.view().writesAllowed,
     tellMain: (revocations) => sendRevocations(cluster, revocations),

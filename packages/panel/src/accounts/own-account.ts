@@ -1,5 +1,6 @@
 /** Checks the caller's own account in the database before a change that must not outlast the caller's access. */
 import { Fault } from '@proxpanel/contracts/fault';
+import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { StoredUser } from '../ports.ts';
 import type { SessionUser } from '../sessions/session.ts';
 import type { AccountLimits } from './account-limits.ts';
@@ -8,7 +9,7 @@ import type { SignInDeps } from './sign-in.ts';
 
 export type Caller = Pick<SessionUser, 'username' | 'jti'>;
 
-export interface OwnAccountDeps extends Pick<SignInDeps, 'users' | 'signInQueue' | 'credentials'> {
+export interface OwnAccountDeps extends Pick<SignInDeps, 'users' | 'signInQueue' | 'credentials' | 'commands'> {
   readonly accountLimits: AccountLimits;
 }
 
@@ -18,7 +19,7 @@ export interface OwnAccountDeps extends Pick<SignInDeps, 'users' | 'signInQueue'
  * @throws Fault NOT_FOUND, NOT_SIGNED_IN, DATABASE_DOWN; BLOCKED if this server lacks a change of the account.
  */
 export async function readOwnAccount(
-  { users, credentials }: Pick<OwnAccountDeps, 'users' | 'credentials'>,
+  { users, credentials, commands }: OwnAccountDeps,
   username: string,
 ): Promise<StoredUser> {
   const user = await users.findByName(username);
@@ -27,7 +28,7 @@ export async function readOwnAccount(
   if (!credentials.isOutdated(user)) return user;
   const sentence =
     'Your account was changed on another server, and this server lacks the change. You need a new password first: ' +
-    'ask an admin, or run "proxpanel-cluster user password NAME" on main.';
+    `ask an admin, or run "${panelCommand(commands, 'user password NAME')}" on main.`;
   throw new Fault('BLOCKED', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
 }
 

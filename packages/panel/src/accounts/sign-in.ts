@@ -5,6 +5,7 @@
 import type { OpenedSession, Sessions } from '../sessions/session.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
+import { panelCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import type { AccountList } from './account-list.ts';
 import type { CredentialRules } from '../sessions/credentials.ts';
 import { passwordMatches } from './password.ts';
@@ -23,6 +24,7 @@ export interface SignInDeps {
   readonly users: UserStore;
   readonly accounts: Pick<AccountList, 'all' | 'untilFirstRead' | 'refreshAfterMiss'>;
   readonly credentials: CredentialRules;
+  readonly commands: Pick<HostCommands, 'in_panel'>;
   readonly sessions: Pick<Sessions, 'issue'>;
   readonly signInQueue: SignInQueue;
   readonly secondFactors: SecondFactors;
@@ -44,7 +46,7 @@ export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown =
   });
   // A user who was switched off gets the same answer as an unknown user.
   if (user === null || !matches || !user.isActive) throw await wrongPassword(deps);
-  if (deps.credentials.isOutdated(user)) throw await revokedPassword(deps.users, user);
+  if (deps.credentials.isOutdated(user)) throw await revokedPassword(deps, user);
   await deps.secondFactors.check(user, typed.code, isKnown);
   return deps.sessions.issue(user, user.sessionsFromMs);
 }
@@ -53,26 +55,32 @@ export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown =
  * If this server has missed an admin's new password, that password is wrong here, and the admin must learn the way back. Every name
  * gets that hint, so that it reveals none.
  */
-async function wrongPassword({ accounts, credentials }: SignInDeps): Promise<Fault> {
+async function wrongPassword({ accounts, credentials, commands }: SignInDeps): Promise<Fault> {
   const lacksChange = (): boolean =>
     accounts.all().some((account) => account.role === 'admin' && credentials.isOutdated(account));
   // The list in memory may only be a second old.
   if (lacksChange()) await accounts.refreshAfterMiss();
   if (!lacksChange()) return new Fault('BAD_CREDENTIALS', 'The user name or the password is wrong.');
-  return outdatedAccount('The user name or the password is wrong, or the account was changed on another server');
+  return outdatedAccount(
+    commands,
+    'The user name or the password is wrong, or the account was changed on another server',
+  );
 }
 
-async function revokedPassword(users: UserStore, { username, sessionsFromMs }: StoredUser): Promise<Fault> {
+async function revokedPassword(
+  { users, commands }: SignInDeps,
+  { username, sessionsFromMs }: StoredUser,
+): Promise<Fault> {
   // This server may have made the change itself, while it checked the password.
   const hasChange = (await users.findByName(username))?.sessionsFromMs !== sessionsFromMs;
   if (hasChange) return new Fault('BAD_CREDENTIALS', 'The account has just been changed. Sign in again.');
-  return outdatedAccount('This account was changed on another server');
+  return outdatedAccount(commands, 'This account was changed on another server');
 }
 
-function outdatedAccount(cause: string): Fault {
+function outdatedAccount(commands: SignInDeps['commands'], cause: string): Fault {
   const sentence =
-    `${cause}, and this server lacks the change. Sign in on main. If there is no main, run "proxpanel-cluster promote". ` +
-    'If main refuses too, run "proxpanel-cluster user password NAME" there.';
+    `${cause}, and this server lacks the change. Sign in on main. If there is no main, run "${panelCommand(commands, 'promote')}". ` +
+    `If main refuses too, run "${panelCommand(commands, 'user password NAME')}" there.`;
   return new Fault('BAD_CREDENTIALS', sentence, { reasons: [{ code: 'needs_new_password', sentence }] });
 }
 

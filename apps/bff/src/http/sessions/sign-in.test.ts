@@ -62,7 +62,15 @@ test('a wrong user costs as much work as a wrong password', async () => {
   const signInQueue = createSignInQueue();
   const { accounts } = sessionsWith();
   const credentials = createCredentialRules({ isRevoked: () => false, takesWrites: () => true });
-  const deps = { users, sessions, accounts, credentials, signInQueue, secondFactors: nothing<SecondFactors>() };
+  const deps = {
+    users,
+    sessions,
+    accounts,
+    credentials,
+    commands: { in_panel: '' },
+    signInQueue,
+    secondFactors: nothing<SecondFactors>(),
+  };
   // Processor time, since a busy machine stretches the clock.
   const costOf = async (username: string): Promise<number> => {
     const start = process.cpuUsage();
@@ -142,6 +150,7 @@ test('a sign-in that overlaps a change on the same server does not blame another
     const findByName = async () => ({ ...user, passwordHash, sessionsFromMs: values.shift() ?? 0 });
     const deps = {
       ...sessionsWith(),
+      commands: { in_panel: 'docker exec -it proxpanel-api ' },
       users: nothing<UserStore>({ findByName, count: async () => 1 }),
       credentials: createCredentialRules({ isRevoked: () => true, takesWrites: () => true }),
       signInQueue: createSignInQueue(),
@@ -150,5 +159,7 @@ test('a sign-in that overlaps a change on the same server does not blame another
     return signIn(deps, { username: 'ann', password: 'right password' });
   };
   await expect(refusalWith([1_000, 2_000])).rejects.toThrow('has just been changed');
-  await expect(refusalWith([1_000, 1_000])).rejects.toThrow('proxpanel-cluster user password NAME');
+  await expect(refusalWith([1_000, 1_000])).rejects.toThrow(
+    '"docker exec -it proxpanel-api proxpanel-cluster user password NAME',
+  );
 });

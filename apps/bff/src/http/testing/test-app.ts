@@ -208,6 +208,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     ...refreshingAfterChanges({ users: userStore(state), resellers: nothing<ResellerStore>() }, accounts, revocations),
     accounts,
     credentials,
+    commands: { in_panel: '' },
     accountLimits: createAccountLimits(Date.now),
     signInQueue: createSignInQueue(),
     secondFactors: createSecondFactors({ seal, revocations, nowMs: () => state.nowMs }),
