@@ -78,7 +78,8 @@ describe.each([
       until: ({ reasons }) => reasons.length === 0,
     });
     const { operation_id: id } = await panel.expectOk(panel.post<ReplyOf<'goBack'>>(path, { confirm: old.name }));
-    expect(await waitForEnd(panel, id)).toMatchObject({ state: 'completed' });
+    const { state, outcome } = await waitForEnd(panel, id);
+    expect(state, String(outcome)).toBe('completed');
   }
 
   test('a panel that was off admits nobody while it starts', async () => {
@@ -137,6 +138,10 @@ describe.each([
   });
 
   test('a diverged server admits nobody whom main has shut out', async () => {
+    // Now both servers have removed the token, which must not leave a gap in their lists.
+    const removals =
+      "SELECT FROM audit_log WHERE entity = 'api_token' AND action = 'remove' AND changes ->> 'name' = 'standstill'";
+    await expect.poll(() => b.postgres.query(removals)).toHaveLength(1);
     await a.start();
     await a.waitUntilUsable();
     await expectStillShutOut(a);

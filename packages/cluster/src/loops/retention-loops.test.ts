@@ -72,7 +72,7 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
       return Promise.resolve('complete');
     },
     deleteBatch(kind, page) {
-      if (kind === 'journal') return called(kind, { rows: 0, nextPage: null });
+      if (kind === 'journal' || kind === 'revocations') return called(kind, { rows: 0, nextPage: null });
       world.lsn += 1n;
       return called(`${kind} ${String(page)}`, { rows: 1, nextPage: page < 2 ? page + 1 : null });
     },
@@ -106,12 +106,12 @@ async function aMain(days: number | null, state: SessionIndexFacts['state'] = 'v
 
 type Main = Awaited<ReturnType<typeof aMain>>;
 
-const PASS = ['sessions 0', 'sessions 1', 'sessions 2', 'journal'];
+const PASS = ['sessions 0', 'sessions 1', 'sessions 2', 'revocations', 'journal'];
 
 test('with the default, main prunes only the journal', async () => {
   const { world, loops, run } = await aMain(null);
   loops.wake();
-  expect(await run(72 * HOUR_MS)).toEqual(['periods', 'journal']);
+  expect(await run(72 * HOUR_MS)).toEqual(['periods', 'revocations', 'journal']);
   world.days = 90;
   loops.wake();
   expect(await run(MINUTE_MS)).toEqual(['periods', ...PASS]);
@@ -194,7 +194,7 @@ test('an operation ends the build, and the invalid index is replaced later', asy
   const { world, loops, run, operate } = await aMain(null, 'missing');
   world.index.isBusy = true;
   loops.wake();
-  expect(await run(1_000)).toEqual(['periods', 'journal']);
+  expect(await run(1_000)).toEqual(['periods', 'revocations', 'journal']);
   world.index.isBusy = false;
   expect(await run(10_000)).toEqual(['build']);
   operate(1_000);
@@ -209,7 +209,7 @@ test('no build begins on a disk that it could fill', async () => {
   Object.assign(context, { host: { diskUsage: () => Promise.resolve(disk) } });
   world.index.tableBytes = 1_000;
   loops.wake();
-  expect(await run(HOUR_MS / 2)).toEqual(['periods', 'journal']);
+  expect(await run(HOUR_MS / 2)).toEqual(['periods', 'revocations', 'journal']);
   disk.freeBytes = 2_000;
   expect(await run(HOUR_MS)).toEqual(['build']);
 });

@@ -1,8 +1,8 @@
 /** How main deletes old rows, and builds the index of one user's sessions (docs/safety.md#retention). */
 import type { RetentionKind, RetentionPeriods } from '@proxpanel/contracts/panel/retention';
 
-/** The change journal has a fixed period. */
-export type PrunedKind = RetentionKind | 'journal';
+/** The change journal and the expired revocations have fixed periods. */
+export type PrunedKind = RetentionKind | 'journal' | 'revocations';
 
 export interface DeletedBatch {
   readonly rows: number;

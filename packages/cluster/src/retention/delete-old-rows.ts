@@ -75,9 +75,9 @@ async function beginPass(context: RetentionContext, port: RetentionPort, progres
   if (journal === 'off') log.warn({}, 'a trigger of the change journal is off or missing, so recovery cannot use it');
   progress.pass = {
     day,
-    kinds: [...(progress.kinds ?? []), 'journal'],
+    kinds: [...(progress.kinds ?? []), 'revocations', 'journal'],
     page: 0,
-    deleted: { ...byKind(() => 0), journal: 0 },
+    deleted: { ...byKind(() => 0), journal: 0, revocations: 0 },
   };
   return 'works';
 }

@@ -22,7 +22,7 @@ export interface ApiTokens {
   create(wanted: NewToken, admin: string): Promise<ReplyOf<'createToken'>>;
   /** Can be repeated. Fault: NOT_FOUND. */
   revoke(id: string, actor: string): Promise<void>;
-  /** Reads other servers' changes. Main also deletes the rows of tokens that were revoked elsewhere. */
+  /** Reads other servers' changes. Main also removes the tokens that were revoked elsewhere. */
   synchronize(): Promise<void>;
 }
 
@@ -39,10 +39,10 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
   const { store, revocations, mayStore, nowMs, log } = deps;
   const mirror = createMirror({ name: 'API tokens', read: () => store.list(), keyOf: (row) => row.token_hash }, deps);
   const attempt = createAttempts(log, {
-    fails: 'deleting a revoked API token failed; it is still refused',
-    works: 'deleting revoked API tokens works again',
+    fails: 'removing a revoked API token failed; it is still refused',
+    works: 'removing revoked API tokens works again',
   });
-  /** Who revoked the tokens whose rows still exist, for the audit log. */
+  /** Who revoked the tokens that are not removed yet, for the audit log. */
   const revokers = new Map<string, string>();
 
   async function synchronize(): Promise<void> {

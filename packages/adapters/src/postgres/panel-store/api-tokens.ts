@@ -8,12 +8,24 @@ import { unlessTableMissing } from '../connections/before-migration.ts';
 const isSuspended = sql<boolean>`owner IS NOT NULL AND NOT EXISTS (
   SELECT FROM users WHERE username = api_tokens.owner AND is_active AND role = 'admin')`;
 
+/**
+ * A removed token keeps its row, with its id as its name and no hash. After a failover, both servers may remove it. If both had
+ * deleted the row, their list of lost rows would be incomplete.
+ */
+const isRemoved = sql<boolean>`name = id::text`;
+
 export function createTokenStore(panel: DatabasePool): TokenStore {
   return {
     list: () =>
       panel.guard(() => {
         const query = panel.db.selectFrom('api_tokens').selectAll().select(isSuspended.as('is_suspended'));
-        return unlessTableMissing(query.orderBy('name').execute(), []);
+        return unlessTableMissing(
+          query
+            .where((row) => row.not(isRemoved))
+            .orderBy('name')
+            .execute(),
+          [],
+        );
       }),
     insert: (row) =>
       withAuditRow(panel, async (db, audit) => {
@@ -24,8 +36,15 @@ export function createTokenStore(panel: DatabasePool): TokenStore {
       }),
     remove: (id, actor) =>
       withAuditRow(panel, async (db, audit) => {
-        const changes = await db.deleteFrom('api_tokens').where('id', '=', id).returning('name').executeTakeFirst();
-        if (changes !== undefined) await audit({ actor, action: 'remove', entity: 'api_token', entityId: id, changes });
+        const token = db
+          .selectFrom('api_tokens')
+          .select('name')
+          .where('id', '=', id)
+          .where((row) => row.not(isRemoved));
+        const changes = await token.forUpdate().executeTakeFirst();
+        if (changes === undefined) return;
+        await db.updateTable('api_tokens').set({ name: id, token_hash: '' }).where('id', '=', id).execute();
+        await audit({ actor, action: 'remove', entity: 'api_token', entityId: id, changes });
       }),
   };
 }

@@ -1,6 +1,6 @@
 /**
  * Stores revoked sessions in PostgreSQL (docs/panel.md#sessions). So no revoked session becomes valid again if Redis loses
- * its data.
+ * its data. Retention deletes the expired rows (docs/safety.md#retention).
  */
 import type { RevocationStore } from '@proxpanel/panel/ports';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -18,9 +18,6 @@ export function createRevocationStore(panel: DatabasePool): RevocationStore {
           .values(revoked.map(({ jti, endsAtMs }) => ({ jti, expires_at: new Date(endsAtMs) })))
           .onConflict((conflict) => conflict.column('jti').doNothing())
           .execute();
-        // Remove the rows of sessions that would have ended by now. Such sessions are refused anyway, and the table stays
-        // small.
-        await db.deleteFrom('revoked_tokens').where('expires_at', '<', now()).execute();
       }),
     list: () =>
       panel.guard(async () => {

@@ -13,8 +13,10 @@ const BATCH_ROWS = 1_000;
 /** 2 MB. */
 const BATCH_PAGES = 256;
 
-const JOURNAL = { table: 'cluster_journal', isExpired: (from: string) => `at < ${from}` };
-const JOURNAL_DAYS = 30;
+const FIXED_PERIODS = {
+  journal: { table: 'cluster_journal', isExpired: (from: string) => `at < ${from}`, days: '30' },
+  revocations: { table: 'revoked_tokens', isExpired: (from: string) => `expires_at < ${from}`, days: '0' },
+} as const;
 const MOVE_PRUNING_MARK = `
   UPDATE cluster_journal_state SET pruned_lsn = newest FROM (SELECT max(lsn) AS newest FROM deleted) AS batch WHERE newest > pruned_lsn`;
 
@@ -43,11 +45,11 @@ export function createRetentionPort(superuser: DatabasePool): RetentionPort {
 /** The write to `cluster_housekeeping` marks the transaction in the WAL. Locked rows stay for the next day, so nobody waits. */
 async function deleteBatch(superuser: DatabasePool, kind: PrunedKind, page: number): Promise<DeletedBatch> {
   const isJournal = kind === 'journal';
-  const { table, isExpired } = isJournal ? JOURNAL : GROWING_TABLES[kind];
-  const from = keptFrom(
-    TRUSTED_TIME,
-    isJournal ? String(JOURNAL_DAYS) : `(SELECT ${kind}_days FROM retention_settings)`,
-  );
+  const { table, isExpired, days } =
+    isJournal || kind === 'revocations'
+      ? FIXED_PERIODS[kind]
+      : { ...GROWING_TABLES[kind], days: `(SELECT ${kind}_days FROM retention_settings)` };
+  const from = keptFrom(TRUSTED_TIME, days);
   const end = page + BATCH_PAGES;
   const { rows, pages } = onlyRow(
     await superuser.query<{ rows: number; pages: number }>(

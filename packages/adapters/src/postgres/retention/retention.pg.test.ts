@@ -91,6 +91,12 @@ async function listSince(fork: bigint, node: Node, other: Node) {
   return { rows: found.map(({ table }, index) => `${String(versions[index]?.act)} ${table}`).toSorted(), missing };
 }
 
+test('deletes expired revocations without a period', async () => {
+  await main.server.query(`INSERT INTO revoked_tokens VALUES ('expired', ${ago(2)}), ('living', ${ago(-1)})`);
+  await createRetentionPort(main.connections.cluster).deleteBatch('revocations', 0);
+  expect(await valuesOf('SELECT jti FROM revoked_tokens')).toEqual(['living']);
+});
+
 test('by default nothing expires, and each table has a size', async () => {
   await main.server.query(`
     INSERT INTO subscribers (username) VALUES ('anna');

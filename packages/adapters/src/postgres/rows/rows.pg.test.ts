@@ -271,7 +271,8 @@ test('users, subscribers and revoked tokens are kept, found and counted', async 
   await revocations.add([{ jti: 'spent', endsAtMs: Date.now() - 1_000 }, living]);
   await revocations.add([living]);
   expect(await revocations.list()).toEqual([living]);
-  expect(await server.query('SELECT jti FROM revoked_tokens')).toEqual([{ jti: 'living' }]);
+  // If both sides of a split deleted the expired one, their list would be incomplete.
+  expect(await server.query('SELECT FROM revoked_tokens')).toHaveLength(2);
 });
 
 test('a database without our tables holds no cluster, and the count of its subscribers is unknown', async () => {
