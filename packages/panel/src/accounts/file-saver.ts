@@ -1,5 +1,6 @@
 /** Keeps a list's file current, without letting a full or hanging disk hold up a request or a loop. */
-import { withTimeLimit } from '../time-limit.ts';
+import pTimeout from 'p-timeout';
+import { Fault } from '@proxpanel/contracts/fault';
 import type { Attempt } from './attempts.ts';
 
 const MAX_WAIT_MS = 2_000;
@@ -22,6 +23,7 @@ export function createFileSaver<Row>(file: SavedList<Row>, attempt: Attempt): (r
       savedText = null;
       throw error;
     });
-    await attempt('the file', () => withTimeLimit(MAX_WAIT_MS, saving));
+    const message = new Fault('HOST_FAULT', 'The disk of STATE_DIR does not answer.');
+    await attempt('the file', () => pTimeout(saving, { milliseconds: MAX_WAIT_MS, message }));
   };
 }

@@ -255,7 +255,7 @@ test('of two uses at the same time, one is accepted', async () => {
 test('a hanging disk does not keep a server from learning of revocations', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const { start, cache, state } = serverWith();
+  const { start, cache, state, warnings } = serverWith();
   state.isMain = false;
   const { list, revocations, file } = start();
   file.save = () => new Promise(() => undefined);
@@ -264,6 +264,7 @@ test('a hanging disk does not keep a server from learning of revocations', async
     await Promise.all([revocations.synchronize(true), vi.runAllTimersAsync()]);
   }
   expect([list.has('a'), list.has('b')]).toEqual([true, true]);
+  expect(warnings).toEqual([expect.stringContaining('The disk of STATE_DIR does not answer.')]);
 });
 
 test("Redis' revocations count while PostgreSQL has not answered yet", async () => {
