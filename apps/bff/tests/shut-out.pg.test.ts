@@ -145,6 +145,8 @@ describe.each([
     await a.start();
     await a.waitUntilUsable();
     await expectStillShutOut(a);
+    // Its Redis has restarted empty. If it became main like that, no Redis would replicate (docs/safety.md#redis).
+    await expect.poll(() => a.redis.command('INFO', 'replication')).toContain('master_link_status:up');
     await goBackTo(a);
     last = await rounds.diverged(a);
     await expectStillShutOut(a);
