@@ -19,7 +19,7 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   parent_of_stranger: {
     what: 'failover.md#add-a-row-to-main: a row keeps the old key of the row to which it refers',
     scenario: null,
-    edits: [cluster('replication/lost-rows/row-work.ts', 'added.new_key?.[theirs] ?? old[own]', 'old[own]')],
+    edits: [cluster('replication/lost-rows/row-task.ts', 'added.new_key?.[theirs] ?? old[own]', 'old[own]')],
   },
   change_overwritten: {
     what: "failover.md#add-a-row-to-main: a row replaces main's own change",

@@ -22,7 +22,7 @@ import { currentReport } from '../radius/read-radius.ts';
 import { ownNotificationReport } from '../notifications/exchange-reports.ts';
 import { ownReadiness } from '../readiness/read-readiness.ts';
 import { answerListOwnRows } from '../replication/lost-rows/compare-sides.ts';
-import { acceptMerge } from '../replication/lost-rows/merge-list.ts';
+import { acceptMerge } from '../replication/lost-rows/merge-harmless-list.ts';
 import { takeComparedRows, takeLostRows } from '../replication/lost-rows/take-lost-rows.ts';
 import { acceptRejoin } from '../replication/rejoin-member.ts';
 import { acceptPrepare } from '../switchover/accept-prepare.ts';

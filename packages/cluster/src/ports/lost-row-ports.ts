@@ -154,7 +154,7 @@ export interface MainsTable {
 }
 
 /** What the audit log says about an added row. */
-export interface AddedDeed {
+export interface RowAuditEntry {
   readonly act: LostRow['act'] | 'already_there' | 'resolved';
   /** The table and the key, such as `subscribers 13`. */
   readonly row: string;
@@ -175,9 +175,9 @@ export interface Adding {
   /** null: this row of the list was not added yet. */
   added(number: number): Promise<AddedRow | null>;
   /** Notes that the row was added, also in the audit log. */
-  record(added: AddedRow, deed: AddedDeed): Promise<void>;
+  record(added: AddedRow, deed: RowAuditEntry): Promise<void>;
   /** Notes that an admin does without these rows, with one row in the audit log. */
-  giveUp(numbers: readonly number[], actor: string, deed: Omit<AddedDeed, 'act'>): Promise<void>;
+  giveUp(numbers: readonly number[], actor: string, deed: Omit<RowAuditEntry, 'act'>): Promise<void>;
   /** As `findKeys`, but waits for running requests with these keys, and holds back new ones. */
   lockKeys(ids: readonly string[]): Promise<RequestKey[]>;
   /** Replaces a key with the same id. */

@@ -25,7 +25,7 @@ import {
 import type { ReplicationContext } from './context.ts';
 import { keepLostRows } from './lost-rows/keep-lost-rows.ts';
 import { spanMsOf } from './lost-rows/lost-row.ts';
-import { requestMerge } from './lost-rows/merge-list.ts';
+import { requestMerge } from './lost-rows/merge-harmless-list.ts';
 import { whyListIsOutdated } from './lost-rows/outdated-list.ts';
 import { beginRejoin } from './rejoin-node.ts';
 

@@ -8,7 +8,7 @@ import { withMembership } from '../state/membership.ts';
 import { AT, anOldMain, divergence, foundRow, promotion } from '../testing/old-main-in-memory.ts';
 import { statusOfMain } from '../testing/secondary-in-memory.ts';
 import { autoRejoin } from './auto-rejoin.ts';
-import { acceptMerge } from './lost-rows/merge-list.ts';
+import { acceptMerge } from './lost-rows/merge-harmless-list.ts';
 
 const noLimit = new AbortController().signal;
 const merged: AddAllResult = { added: {}, renumbered: 0, without_secret: 0, skipped_count: 0, skipped: [], next: null };

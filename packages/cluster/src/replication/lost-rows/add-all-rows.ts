@@ -14,27 +14,27 @@ import type { Adding } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { addRow } from './add-lost-row.ts';
 import { addedElsewhere, readGivenUp, withAdded } from './added-elsewhere.ts';
-import { mergeRow } from './merge-row.ts';
+import { mergeRadiusRow } from './merge-radius-row.ts';
 import { previewOf } from './preview-adding.ts';
 import { requireList, type ListedRow } from './read-lost-rows.ts';
 import { batchesOf, type Batch } from './row-batches.ts';
 import { keyOf } from './row-values.ts';
 import {
-  beginListWork,
-  isConflict,
+  beginListTask,
+  isRefusal,
   recordRow,
   requireTable,
   requireWrites,
   withMainsKeys,
-  type ListWork,
-  type Work,
-} from './row-work.ts';
+  type ListTask,
+  type RowTask,
+} from './row-task.ts';
 
 /** A secondary that forwards the call waits 30 s. */
 const LIMIT_MS = 15_000;
 const MAX_NAMED_ROWS = 200;
 
-interface Run extends ListWork {
+interface Run extends ListTask {
   readonly actor: string;
   readonly isPreview: boolean;
   readonly result: AddAllResult;
@@ -54,8 +54,8 @@ export async function addAllRows(
 ): Promise<AddAllResult> {
   const list = requireList(context, listId);
   const timeout = context.clock.timeout(LIMIT_MS);
-  const work = beginListWork(context, list);
-  const known = await addedElsewhere(context, list, work.find);
+  const task = beginListTask(context, list);
+  const known = await addedElsewhere(context, list, task.find);
   const givenUp = await readGivenUp(context, list);
   const result: AddAllResult = {
     added: {},
@@ -75,12 +75,12 @@ export async function addAllRows(
     const rows = (await batch.readRows()).filter(({ number }) => !givenUp.has(number));
     requireWrites(context);
     if (rows.length === 0) continue;
-    await work.ownPayments.load(batch.name);
+    await task.claimed.load(batch.name);
     // A session that was merged from an earlier list may have grown since.
     if (batch.step === 'merge') for (const { number } of rows) known.delete(number);
     await context.addedRows.change(list.id, (adding) =>
       addBatch(
-        { ...work, actor, isPreview: preview, result },
+        { ...task, actor, isPreview: preview, result },
         preview ? previewOf(adding, known) : withAdded(adding, known),
         batch,
         rows,
@@ -91,20 +91,20 @@ export async function addAllRows(
 }
 
 async function addBatch(run: Run, adding: Adding, { name, step }: Batch, rows: readonly ListedRow[]): Promise<void> {
-  const { actor, isPreview: _isPreview, result, ...listWork } = run;
+  const { actor, isPreview: _isPreview, result, ...listTask } = run;
   const table = await requireTable(adding, name);
   for (const row of rows) {
     if ((await adding.added(row.number)) !== null) continue;
-    const work = { ...listWork, adding, table, row };
+    const task = { ...listTask, adding, table, row };
     try {
-      if (step === 'change' && row.earlier === undefined) await refusePartOfDeletion(work);
+      if (step === 'change' && row.earlier === undefined) await refusePartOfDeletion(task);
       const added = await (step === 'merge'
-        ? recordRow(work, await mergeRow(work), actor)
-        : addRow(work, { with_new_key: step === 'new_key' }, actor));
+        ? recordRow(task, await mergeRadiusRow(task), actor)
+        : addRow(task, { with_new_key: step === 'new_key' }, actor));
       noteAdded(run, row, added, step);
     } catch (error) {
-      if (!isConflict(error)) throw error;
-      if (step !== 'own_key') await noteSkipped(result, work, error);
+      if (!isRefusal(error)) throw error;
+      if (step !== 'own_key') await noteSkipped(result, task, error);
     }
   }
 }
@@ -127,7 +127,7 @@ function noteAdded({ result, isPreview }: Run, { table, act, old }: ListedRow, a
 }
 
 /** Deleting a subscriber detaches the invoices. Without the deletion, they must stay with the subscriber. */
-async function refusePartOfDeletion({ list, table, row }: Work): Promise<void> {
+async function refusePartOfDeletion({ list, table, row }: RowTask): Promise<void> {
   const cleared = table.references
     .filter((reference) => list.tables.some(({ name, deleted }) => name === reference.table && deleted > 0))
     .flatMap(({ columns }) => columns.map(([own]) => own))
@@ -139,19 +139,19 @@ async function refusePartOfDeletion({ list, table, row }: Work): Promise<void> {
   }
 }
 
-async function noteSkipped(result: AddAllResult, work: Work, fault: Fault): Promise<void> {
+async function noteSkipped(result: AddAllResult, task: RowTask, fault: Fault): Promise<void> {
   result.skipped_count += 1;
   if (result.skipped.length === MAX_NAMED_ROWS) return;
-  const { number, table, old } = work.row;
+  const { number, table, old } = task.row;
   const isSuspected = fault.details.field === 'if_duplicate';
-  const name = nameOfRow(old) ?? (isSuspected ? await nameOfReseller(work) : null);
+  const name = nameOfRow(old) ?? (isSuspected ? await nameOfReseller(task) : null);
   const reason = { code: isSuspected ? SUSPECTED_DUPLICATE : fault.code, ...sentenceOf(fault) };
   result.skipped.push({ number, table, name, reason });
 }
 
 /** A payment has no name of its own. */
-async function nameOfReseller(work: Work): Promise<string | null> {
-  const { reseller_id: id = null } = await withMainsKeys(work, work.row.old ?? {}, ['reseller_id']);
-  const users = id === null ? null : await work.adding.table('users');
+async function nameOfReseller(task: RowTask): Promise<string | null> {
+  const { reseller_id: id = null } = await withMainsKeys(task, task.row.old ?? {}, ['reseller_id']);
+  const users = id === null ? null : await task.adding.table('users');
   return nameOfRow((await users?.lock({ id })) ?? null);
 }

@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
-import type { AddedDeed, Adding, MainsColumn, MainsTable } from '../../ports/lost-row-ports.ts';
+import type { RowAuditEntry, Adding, MainsColumn, MainsTable } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { addAllRows } from './add-all-rows.ts';
 import { addLostRow } from './add-lost-row.ts';
@@ -63,7 +63,7 @@ const rowOf = (table: string, old: RowValues | null, main: RowValues | null, mor
 
 /** @param stored the rows of main, by table. */
 function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head: Partial<LostRowList> = {}) {
-  const [writes, deeds] = [[] as unknown[], [] as AddedDeed[]];
+  const [writes, deeds] = [[] as unknown[], [] as RowAuditEntry[]];
   const added = new Map<number, AddedRow>();
   const write = (...what: unknown[]) => Promise.resolve(void writes.push(what));
   const tableOf = (name: string): MainsTable | null => {

@@ -12,18 +12,18 @@ import { matchKeys, storeKeys } from './request-keys.ts';
 import { differing, isHidden, keyOf, pick, requireWholeRow, writableIn } from './row-values.ts';
 import {
   alreadyThere,
-  beginListWork,
+  beginListTask,
   hideSecrets,
   matchOrigins,
-  NOTHING,
+  NO_CHANGE,
   recordRow,
   requireTable,
   requireWrites,
   withMainsKeys,
-  type Done,
-  type Work,
-} from './row-work.ts';
-import { settleDuplicate, type Consent, type Terms } from './suspect-duplicate.ts';
+  type RowResult,
+  type RowTask,
+} from './row-task.ts';
+import { settleDuplicate, type Answers, type Decision } from './suspect-duplicate.ts';
 import { COUNTED_TABLES } from './write-sql.ts';
 
 /**
@@ -36,13 +36,13 @@ import { COUNTED_TABLES } from './write-sql.ts';
 export function addLostRow(
   context: ReplicationContext,
   listId: string,
-  { number, ...consent }: BodyOf<'addLostRow'>,
+  { number, ...given }: BodyOf<'addLostRow'>,
   actor: string,
 ): Promise<AddedRow> {
-  return withListedRow(context, listId, number, async (work) => {
-    const before = await work.adding.added(number);
+  return withListedRow(context, listId, number, async (task) => {
+    const before = await task.adding.added(number);
     if (before !== null) return before;
-    return addRow(work, consent, actor);
+    return addRow(task, given, actor);
   });
 }
 
@@ -51,7 +51,7 @@ export async function withListedRow<Result>(
   context: ReplicationContext,
   listId: string,
   number: number,
-  step: (work: Work) => Promise<Result>,
+  step: (task: RowTask) => Promise<Result>,
 ): Promise<Result> {
   const list = requireList(context, listId);
   const row = await findRow(context, list, number);
@@ -60,54 +60,54 @@ export async function withListedRow<Result>(
   if (COUNTED_TABLES.has(row.table)) {
     throw new Fault('NOT_AVAILABLE', say('The database counts these rows by itself. Add the rows of radacct instead.'));
   }
-  const work = beginListWork(context, list);
-  const known = await addedElsewhere(context, list, work.find);
-  await work.ownPayments.load(row.table);
+  const task = beginListTask(context, list);
+  const known = await addedElsewhere(context, list, task.find);
+  await task.claimed.load(row.table);
   return context.addedRows.change(list.id, async (own) => {
     const adding = withAdded(own, known);
-    return step({ ...work, adding, row, table: await requireTable(adding, row.table) });
+    return step({ ...task, adding, row, table: await requireTable(adding, row.table) });
   });
 }
 
 /** Adds a row that was not added before, in the caller's transaction. Throws as `addLostRow`. */
-export async function addRow(work: Work, consent: Consent, actor: string): Promise<AddedRow> {
-  const origins = await matchOrigins(work);
-  if (origins.areAllSettled) return recordRow(work, alreadyThere(work, origins.mainsId), actor);
-  const keys = await matchKeys(work);
-  const done =
+export async function addRow(task: RowTask, given: Answers, actor: string): Promise<AddedRow> {
+  const origins = await matchOrigins(task);
+  if (origins.areAllSettled) return recordRow(task, alreadyThere(task, origins.mainsId), actor);
+  const keys = await matchKeys(task);
+  const result =
     keys.verdict === 'repeated'
-      ? alreadyThere(work, keys.mainsId)
-      : await apply(work, { ...consent, keys }, origins.mainsId);
-  await storeKeys(work, keys, done);
-  return recordRow(work, done, actor);
+      ? alreadyThere(task, keys.mainsId)
+      : await apply(task, { ...given, keys }, origins.mainsId);
+  await storeKeys(task, keys, result);
+  return recordRow(task, result, actor);
 }
 
 /** @param mainsId the id under which main has this new row from another list. */
-async function apply(work: Work, terms: Terms, mainsId: string | null): Promise<Done> {
-  const { list, table, row } = work;
+async function apply(task: RowTask, decision: Decision, mainsId: string | null): Promise<RowResult> {
+  const { list, table, row } = task;
   if (row.old !== null) requireWholeRow(list, table, row.table, row.old);
   // Equivalent mutant (ConditionalExpression 3): A row that was created always has its values. The condition is there
   // for the compiler.
   if (row.old !== null && row.act === 'created') {
-    const done = mainsId === null ? await insertRow(work, row.old, terms) : alreadyThere(work, mainsId);
-    return done.was_there === true ? mergeLaterChanges(work, row.old, done, terms) : done;
+    const result = mainsId === null ? await insertRow(task, row.old, decision) : alreadyThere(task, mainsId);
+    return result.was_there === true ? mergeLaterChanges(task, row.old, result, decision) : result;
   }
   const key = keyOf(table, row.main ?? row.old);
   if (key === null)
     throw new Fault('NOT_AVAILABLE', say('This row has no key, so main cannot find it. Change it by hand.'));
-  const there = await settleDuplicate(work, null, terms);
+  const there = await settleDuplicate(task, null, decision);
   // The admin's word covers only the edits whose keys main has.
   const hasOthers =
-    row.entry_columns !== undefined && row.requests?.some((each) => !terms.keys.taken.has(each?.id ?? '')) === true;
+    row.entry_columns !== undefined && row.requests?.some((each) => !decision.keys.taken.has(each?.id ?? '')) === true;
   if (there !== null && !hasOthers) return there;
-  if (row.earlier === undefined) return row.old === null ? remove(work, key) : change(work, key, row.old);
-  return row.old === null ? mergeDeletion(work, key, terms) : mergeChange(work, key, row.old, terms);
+  if (row.earlier === undefined) return row.old === null ? remove(task, key) : change(task, key, row.old);
+  return row.old === null ? mergeDeletion(task, key, decision) : mergeChange(task, key, row.old, decision);
 }
 
 /** Without the journal, no earlier value is known. So main must not have touched the row (docs/safety.md#untouched-rows). */
-async function change(work: Work, key: RowValues, old: RowValues): Promise<Done> {
-  const { table, row } = work;
-  const now = await table.lock(key, hideSecrets(work));
+async function change(task: RowTask, key: RowValues, old: RowValues): Promise<RowResult> {
+  const { table, row } = task;
+  const now = await table.lock(key, hideSecrets(task));
   if (now === null) throw new Fault('ROW_CHANGED', say('Main has no such row any more.'));
   const listed = row.main ?? {};
   const secrets = writableIn(table, old).filter((name) => isHidden(table, old, name) && old[name] !== listed[name]);
@@ -121,32 +121,32 @@ async function change(work: Work, key: RowValues, old: RowValues): Promise<Done>
   if (changed.length === 0 && missing.length > 0) {
     throw new Fault('NOT_AVAILABLE', say('Only a secret differs, and it cannot be copied. Set it again on the page.'));
   }
-  const wanted = await withMainsKeys(work, old, changed);
+  const wanted = await withMainsKeys(task, old, changed);
   const names = [...differing(table, wanted, now), ...Object.keys(sealed)];
   if (names.length > 0) {
-    requireUntouched(work, now);
+    requireUntouched(task, now);
     await table.update(key, { ...pick(wanted, names), ...sealed });
-    await countSessions(work, pick(wanted, names));
+    await countSessions(task, pick(wanted, names));
   }
   const changeOf = (name: string) =>
     [name, secrets.includes(name) || isHidden(table, now, name) ? 'changed' : [now[name], wanted[name]]] as const;
-  return { ...NOTHING, missing_secrets: missing, changes: Object.fromEntries(names.map(changeOf)), written: wanted };
+  return { ...NO_CHANGE, missing_secrets: missing, changes: Object.fromEntries(names.map(changeOf)), written: wanted };
 }
 
-async function remove(work: Work, key: RowValues): Promise<Done> {
-  const { table, row } = work;
+async function remove(task: RowTask, key: RowValues): Promise<RowResult> {
+  const { table, row } = task;
   const now = await table.lock(key);
-  if (now === null) return NOTHING;
-  requireUntouched(work, now);
-  if ((await work.find(row.table, key)) !== undefined) {
+  if (now === null) return NO_CHANGE;
+  requireUntouched(task, now);
+  if ((await task.find(row.table, key)) !== undefined) {
     throw new Fault('NOT_AVAILABLE', say('The old main has created this row again. Add that row of the list instead.'));
   }
   await table.remove(key);
-  return NOTHING;
+  return NO_CHANGE;
 }
 
 /** Main may have changed the row before the list was made, or after that. */
-function requireUntouched({ table, row }: Work, now: RowValues): void {
+function requireUntouched({ table, row }: RowTask, now: RowValues): void {
   if (!row.is_changed_on_main && differing(table, row.main ?? {}, now).length === 0) return;
   throw new Fault('ROW_CHANGED', say('Main has changed this row too. Compare both versions, and change it by hand.'));
 }

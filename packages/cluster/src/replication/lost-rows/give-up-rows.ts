@@ -3,11 +3,11 @@ import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { nameOfRow, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import type { AddedDeed } from '../../ports/lost-row-ports.ts';
+import type { RowAuditEntry } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
 import { countByTable, readOutcomes } from './read-added-rows.ts';
 import { findRow, requireList } from './read-lost-rows.ts';
-import { requireWrites } from './row-work.ts';
+import { requireWrites } from './row-task.ts';
 
 /**
  * The verdict and "Add all" then leave these rows out. Each can still be added by itself. A second call changes nothing.
@@ -37,7 +37,7 @@ async function describeRow(
   context: ReplicationContext,
   list: LostRowList,
   number: number,
-): Promise<Omit<AddedDeed, 'act'>> {
+): Promise<Omit<RowAuditEntry, 'act'>> {
   const row = await findRow(context, list, number);
   if (row === undefined) throw new Fault('NOT_FOUND', say('This list has no such row.'));
   const values = row.old ?? row.main;

@@ -5,31 +5,31 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
-import { isConflict, NOTHING, withMainsKeys, type Done, type Work } from './row-work.ts';
+import { isRefusal, NO_CHANGE, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
 import { findSubscriber } from './session-subscriber.ts';
-import { settleDuplicate, type Terms } from './suspect-duplicate.ts';
+import { settleDuplicate, type Decision } from './suspect-duplicate.ts';
 
 /** Throws as `addLostRow`. */
-export async function insertRow(work: Work, old: RowValues, terms: Terms): Promise<Done> {
-  const { context, table, row } = work;
+export async function insertRow(task: RowTask, old: RowValues, decision: Decision): Promise<RowResult> {
+  const { context, table, row } = task;
   const names = writableIn(table, old);
   const secrets = names.filter((name) => isHidden(table, old, name));
   const open = names.filter((name) => !secrets.includes(name));
-  const values = await withoutDeletedSubscriber(work, pick(await withMainsKeys(work, old, open), open));
-  const subscriber = await findSubscriber(work);
+  const values = await withoutDeletedSubscriber(task, pick(await withMainsKeys(task, old, open), open));
+  const subscriber = await findSubscriber(task);
   const key = keyOf(table, values);
   const other = key === null ? null : await table.lock(key);
-  const sealed = pick(work.row.sealed ?? {}, secrets);
+  const sealed = pick(task.row.sealed ?? {}, secrets);
   const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
   // For example, somebody has run the SQL file, which has no passwords.
   if (key !== null && other !== null && differing(table, values, other).length === 0) {
     const unset = Object.keys(sealed).filter((name) => other[name] === null);
     if (unset.length > 0) await table.update(key, pick(sealed, unset));
-    return { ...NOTHING, missing_secrets: missing, written: values };
+    return { ...NO_CHANGE, missing_secrets: missing, written: values };
   }
-  const there = await settleDuplicate(work, values, terms);
+  const there = await settleDuplicate(task, values, decision);
   if (there !== null) return { ...there, written: values };
-  const newKey = other === null ? null : await countNewKey(table, terms.with_new_key);
+  const newKey = other === null ? null : await countNewKey(table, decision.with_new_key);
   // Nobody can guess this text. It is too short for an encrypted value, so RADIUS does not try to decrypt it.
   const unknown = (): string => context.random.uuid().slice(-23);
   const placeholders = table.columns
@@ -37,15 +37,15 @@ export async function insertRow(work: Work, old: RowValues, terms: Terms): Promi
     .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
   const written = { ...values, ...newKey };
   await table.insert({ ...written, ...Object.fromEntries(placeholders), ...sealed });
-  await countSessions(work, written);
-  if (subscriber !== null) await work.adding.bindSession(written['radacctid'] ?? '', subscriber, true);
+  await countSessions(task, written);
+  if (subscriber !== null) await task.adding.bindSession(written['radacctid'] ?? '', subscriber, true);
   const ids = row.table === 'invoices' && newKey !== null ? [values['id'], newKey['id']] : null;
   const changes = ids === null ? written : { ...written, number: ids.map((id) => invoiceNumberOf(id ?? '')) };
   return { new_key: newKey, missing_secrets: missing, changes, written };
 }
 
 /** Main has stored the sessions of a name that it did not know, and counted them for nobody. */
-export async function countSessions({ list, adding, row }: Work, written: RowValues): Promise<void> {
+export async function countSessions({ list, adding, row }: RowTask, written: RowValues): Promise<void> {
   const { username, created_at: createdAt } = written;
   if (row.table === 'subscribers' && username != null)
     await adding.countSessions(username, createdAt ?? forkTimeOf(list));
@@ -63,16 +63,16 @@ async function countNewKey(table: MainsTable, withNewKey: boolean): Promise<RowV
 }
 
 /** An invoice outlives its subscriber, also one whom main has deleted since the fork. */
-async function withoutDeletedSubscriber(work: Work, values: RowValues): Promise<RowValues> {
-  const { context, list, adding, table, row } = work;
+async function withoutDeletedSubscriber(task: RowTask, values: RowValues): Promise<RowValues> {
+  const { context, list, adding, table, row } = task;
   if (row.table !== 'invoices' || row.earlier === undefined) return values;
   try {
     await table.check(pick(values, ['subscriber_id']));
     return values;
   } catch (error) {
-    if (!isConflict(error)) throw error;
+    if (!isRefusal(error)) throw error;
   }
-  const listed = await work.find('subscribers', { id: row.old?.['subscriber_id'] ?? null });
+  const listed = await task.find('subscribers', { id: row.old?.['subscriber_id'] ?? null });
   const isOpen = listed !== undefined && (await adding.added(listed.number)) === null;
   if (isOpen && !(await context.addedRows.givenUp(list.id)).has(listed.number)) {
     throw new Fault(

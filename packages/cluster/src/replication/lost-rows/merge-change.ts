@@ -12,80 +12,90 @@ import {
 } from './plan-merge.ts';
 import { requireChoices } from './resolve-conflicts.ts';
 import { isHidden, pick, writableIn } from './row-values.ts';
-import { hideSecrets, NOTHING, withMainsKeys, type Done, type Work } from './row-work.ts';
+import { hideSecrets, NO_CHANGE, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
 import { findSharedEdits } from './shared-edits.ts';
-import type { Terms } from './suspect-duplicate.ts';
+import type { Decision } from './suspect-duplicate.ts';
 
-const KEPT_MAINS: Done = { ...NOTHING, had_conflict: true, act: 'resolved', changes: { kept: 'main' } };
+const KEPT_MAINS: RowResult = { ...NO_CHANGE, had_conflict: true, act: 'resolved', changes: { kept: 'main' } };
 
-const writable = ({ table }: Work, row: RowValues = {}): RowValues => pick(row, writableIn(table, row));
+const writable = ({ table }: RowTask, row: RowValues = {}): RowValues => pick(row, writableIn(table, row));
 
 /** Each function here throws as `addLostRow`. */
-export async function mergeDeletion(work: Work, key: RowValues, terms: Terms): Promise<Done> {
-  const main = await work.table.lock(key, hideSecrets(work));
-  if (main === null) return NOTHING;
-  const earlier = writable(work, work.row.earlier);
+export async function mergeDeletion(task: RowTask, key: RowValues, decision: Decision): Promise<RowResult> {
+  const main = await task.table.lock(key, hideSecrets(task));
+  if (main === null) return NO_CHANGE;
+  const earlier = writable(task, task.row.earlier);
   const columns = changedColumns(earlier, main);
   const question = { earlier: pick(earlier, columns), old: null, main: pick(main, columns) };
-  const [answer] = requireChoices(work, columns.length === 0 ? [] : [question], terms);
+  const [answer] = requireChoices(task, columns.length === 0 ? [] : [question], decision);
   if (answer?.choice === 'main') return KEPT_MAINS;
-  await work.table.remove(key);
-  return answer === undefined ? NOTHING : { ...NOTHING, had_conflict: true, changes: { kept: 'old' } };
+  await task.table.remove(key);
+  return answer === undefined ? NO_CHANGE : { ...NO_CHANGE, had_conflict: true, changes: { kept: 'old' } };
 }
 
-export async function mergeChange(work: Work, key: RowValues, listed: RowValues, terms: Terms): Promise<Done> {
-  const main = await work.table.lock(key, hideSecrets(work));
-  if (main === null) return restore(work, listed, terms);
-  const earlier = writable(work, work.row.earlier);
-  const old = await withMainsKeys(work, writable(work, listed), changedColumns(earlier, listed));
-  return merge(work, key, { earlier, old, main }, terms);
+export async function mergeChange(
+  task: RowTask,
+  key: RowValues,
+  listed: RowValues,
+  decision: Decision,
+): Promise<RowResult> {
+  const main = await task.table.lock(key, hideSecrets(task));
+  if (main === null) return restore(task, listed, decision);
+  const earlier = writable(task, task.row.earlier);
+  const old = await withMainsKeys(task, writable(task, listed), changedColumns(earlier, listed));
+  return merge(task, key, { earlier, old, main }, decision);
 }
 
 /** Main has a row of its own for a new row of the list. It still lacks what the old main has changed after the creation. */
-export async function mergeLaterChanges(work: Work, listed: RowValues, there: Done, terms: Terms): Promise<Done> {
-  const first = writable(work, work.row.earlier);
+export async function mergeLaterChanges(
+  task: RowTask,
+  listed: RowValues,
+  there: RowResult,
+  decision: Decision,
+): Promise<RowResult> {
+  const first = writable(task, task.row.earlier);
   if (Object.keys(first).length === 0) return there;
   const key = there.new_key ?? pick(listed, ['id']);
-  const main = await work.table.lock(key, hideSecrets(work));
-  if (main === null) return { ...(await restore(work, { ...listed, ...key }, terms)), new_key: there.new_key };
-  const earlier = await withMainsKeys(work, first, Object.keys(first));
+  const main = await task.table.lock(key, hideSecrets(task));
+  if (main === null) return { ...(await restore(task, { ...listed, ...key }, decision)), new_key: there.new_key };
+  const earlier = await withMainsKeys(task, first, Object.keys(first));
   // The two rows were created apart, so these differ without a change.
   const own = pick(
     main,
     ['id', ...CREATION_TIMES].filter((name) => !Object.hasOwn(first, name)),
   );
-  const old = { ...(await withMainsKeys(work, writable(work, listed), Object.keys(listed))), ...own };
-  const done = await merge(work, key, { earlier, old, main }, terms);
-  return Object.keys(done.changes).length === 0 ? there : { act: 'changed', ...done, new_key: there.new_key };
+  const old = { ...(await withMainsKeys(task, writable(task, listed), Object.keys(listed))), ...own };
+  const result = await merge(task, key, { earlier, old, main }, decision);
+  return Object.keys(result.changes).length === 0 ? there : { act: 'changed', ...result, new_key: there.new_key };
 }
 
 /** Main has deleted the row. */
-async function restore(work: Work, old: RowValues, terms: Terms): Promise<Done> {
-  const earlier = writable(work, work.row.earlier);
+async function restore(task: RowTask, old: RowValues, decision: Decision): Promise<RowResult> {
+  const earlier = writable(task, task.row.earlier);
   const columns = changedColumns(earlier, old);
   const [answer] = requireChoices(
-    work,
+    task,
     [{ earlier: pick(earlier, columns), old: pick(old, columns), main: null }],
-    terms,
+    decision,
   );
   if (answer?.choice === 'main') return KEPT_MAINS;
-  const done = await insertRow(
-    work,
-    { ...old, ...bookkeeping(work, old, work.row.main ?? old) },
-    { ...terms, if_duplicate: 'add' },
+  const result = await insertRow(
+    task,
+    { ...old, ...bookkeeping(task, old, task.row.main ?? old) },
+    { ...decision, if_duplicate: 'add' },
   );
-  if (work.row.table === 'subscribers') await work.adding.reattachInvoices(old['id'] ?? '');
-  return { ...done, had_conflict: true, act: 'created', changes: { ...done.changes, kept: 'old' } };
+  if (task.row.table === 'subscribers') await task.adding.reattachInvoices(old['id'] ?? '');
+  return { ...result, had_conflict: true, act: 'created', changes: { ...result.changes, kept: 'old' } };
 }
 
-async function merge(work: Work, key: RowValues, versions: Versions, terms: Terms): Promise<Done> {
-  const { table, row } = work;
+async function merge(task: RowTask, key: RowValues, versions: Versions, decision: Decision): Promise<RowResult> {
+  const { table, row } = task;
   const { old, main } = versions;
-  const { taken, conflicts } = await planRest(work, versions, terms);
+  const { taken, conflicts } = await planRest(task, versions, decision);
   const answers = requireChoices(
-    work,
-    await Promise.all(conflicts.map((each) => questionOf(work, versions, each))),
-    terms,
+    task,
+    await Promise.all(conflicts.map((each) => questionOf(task, versions, each))),
+    decision,
   );
   const wanted = pick(old, taken);
   for (const answer of answers) Object.assign(wanted, answer[answer.choice]);
@@ -93,47 +103,47 @@ async function merge(work: Work, key: RowValues, versions: Versions, terms: Term
   const missing = names.filter((name) => isHidden(table, wanted, name) && row.sealed?.[name] === undefined);
   const written = names.filter((name) => !missing.includes(name));
   const values = pick({ ...wanted, ...row.sealed }, written);
-  const update = written.length + answers.length === 0 ? {} : { ...values, ...bookkeeping(work, old, main) };
+  const update = written.length + answers.length === 0 ? {} : { ...values, ...bookkeeping(task, old, main) };
   if (Object.keys(update).length > 0) await table.update(key, update);
-  await countSessions(work, values);
+  await countSessions(task, values);
   const changeOf = (name: string) =>
     [
       name,
       isHidden(table, wanted, name) || isHidden(table, main, name) ? 'changed' : [main[name], wanted[name]],
     ] as const;
-  const done = {
-    ...NOTHING,
+  const result = {
+    ...NO_CHANGE,
     missing_secrets: missing,
     changes: Object.fromEntries(written.map(changeOf)),
     written: old,
   };
-  if (answers.length === 0) return done;
+  if (answers.length === 0) return result;
   const kept = [...new Set(answers.map(({ choice }) => choice))];
   return {
-    ...done,
+    ...result,
     had_conflict: true,
     act: 'resolved',
-    changes: { ...done.changes, kept: kept.length > 1 ? 'mixed' : kept[0] },
+    changes: { ...result.changes, kept: kept.length > 1 ? 'mixed' : kept[0] },
   };
 }
 
 /** Leaves out what main has got in another way, so that one renewal does not pass for two. */
-async function planRest(work: Work, { earlier, old, main }: Versions, terms: Terms): Promise<MergePlan> {
-  const sharedEdits = await findSharedEdits(work, terms);
+async function planRest(task: RowTask, { earlier, old, main }: Versions, decision: Decision): Promise<MergePlan> {
+  const sharedEdits = await findSharedEdits(task, decision);
   const rest = pick(
     earlier,
     Object.keys(earlier).filter((name) => sharedEdits(name) !== 'all'),
   );
-  const { taken, conflicts } = planMerge(work.row.table, { earlier: rest, old, main });
+  const { taken, conflicts } = planMerge(task.row.table, { earlier: rest, old, main });
   // A sale that was repeated expires a little later, without any renewal.
-  const isJustSold = work.row.act === 'created' && main['row_version'] === '0';
+  const isJustSold = task.row.act === 'created' && main['row_version'] === '0';
   const isMainBehind = expiryMs(main) < expiryMs(old) && (isJustSold || sharedEdits('expires_at') === 'some');
   return { taken, conflicts: isMainBehind ? conflicts.map(({ columns }) => ({ columns })) : conflicts };
 }
 
 /** `old`, `main` and `renew` are the values that each choice gives. A further renewal continues the later of the two. */
 async function questionOf(
-  { adding }: Work,
+  { adding }: RowTask,
   { earlier, old, main }: Versions,
   { columns, laterRenewal }: FieldConflict,
 ) {
@@ -149,7 +159,7 @@ async function questionOf(
 }
 
 /** A form that was opened on either server must not save over the result. */
-function bookkeeping({ context }: Work, old: RowValues, main: RowValues): RowValues {
+function bookkeeping({ context }: RowTask, old: RowValues, main: RowValues): RowValues {
   const version = Math.max(Number(old['row_version']), Number(main['row_version'])) + 1;
   return pick(
     { row_version: String(version), updated_at: new Date(context.clock.nowMs()).toISOString() },

@@ -5,31 +5,31 @@ import type { ReplicationContext } from '../context.ts';
 import { addRow, withListedRow } from './add-lost-row.ts';
 import { previewOf } from './preview-adding.ts';
 import { OpenConflicts } from './resolve-conflicts.ts';
-import { isConflict, type Work } from './row-work.ts';
+import { isRefusal, type RowTask } from './row-task.ts';
 
 /** Changes nothing. Faults: those of `withListedRow`, and of the database. */
 export function readConflicts(
   context: ReplicationContext,
   listId: string,
-  { number, ...consent }: Pick<BodyOf<'addLostRow'>, 'number' | 'if_duplicate'>,
+  { number, ...given }: Pick<BodyOf<'addLostRow'>, 'number' | 'if_duplicate'>,
 ): Promise<ReplyOf<'rowConflicts'>> {
-  return withListedRow(context, listId, number, async (work) => {
+  return withListedRow(context, listId, number, async (task) => {
     try {
-      const adding = previewOf(work.adding, new Map());
-      const table = await adding.table(work.row.table);
+      const adding = previewOf(task.adding, new Map());
+      const table = await adding.table(task.row.table);
       if (table !== null && (await adding.added(number)) === null)
-        await addRow({ ...work, adding, table }, { ...consent, with_new_key: true }, 'system');
+        await addRow({ ...task, adding, table }, { ...given, with_new_key: true }, 'system');
     } catch (error) {
       if (error instanceof OpenConflicts)
-        return { conflicts: [...error.conflicts], names: await namesIn(work, error.conflicts) };
-      if (!isConflict(error)) throw error;
+        return { conflicts: [...error.conflicts], names: await namesIn(task, error.conflicts) };
+      if (!isRefusal(error)) throw error;
     }
     return { conflicts: [], names: {} };
   });
 }
 
 async function namesIn(
-  { adding, table }: Work,
+  { adding, table }: RowTask,
   conflicts: readonly RowConflict[],
 ): Promise<ReplyOf<'rowConflicts'>['names']> {
   const versions = conflicts.flatMap(({ earlier, old, main }) => [earlier, old, main]);

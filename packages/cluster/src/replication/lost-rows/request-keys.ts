@@ -1,7 +1,7 @@
 /** Compares the idempotency keys of a lost row with main's, and stores them with the row (docs/safety.md#duplicates). */
 import { forkTimeOf, type RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
-import { referringColumns, withMainsKeys, type Done, type Work } from './row-work.ts';
+import { referringColumns, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
 
 /** How long a key lasts. After that, a client may use it for a new request. */
 const LIFETIME_MS = 86_400_000;
@@ -23,10 +23,10 @@ export function isMainsOwn(mains: RequestKey, lost: RequestKey): boolean {
 }
 
 /** @throws Fault NOT_AVAILABLE if the row refers to a new row that is not on main yet. */
-export async function matchKeys(work: Work): Promise<KeyMatch> {
-  const { requests = [], act, old } = work.row;
+export async function matchKeys(task: RowTask): Promise<KeyMatch> {
+  const { requests = [], act, old } = task.row;
   const ids = requests.flatMap((key) => key?.id ?? []);
-  const stored = ids.length === 0 ? [] : await work.adding.lockKeys(ids);
+  const stored = ids.length === 0 ? [] : await task.adding.lockKeys(ids);
   const mains = requests.map((lost) => stored.find((each) => lost !== null && isMainsOwn(each, lost)));
   const taken = new Set(mains.flatMap((key) => key?.id ?? []));
   if (taken.size === 0) return { verdict: 'none', mainsId: null, taken, repeats: [] };
@@ -35,13 +35,13 @@ export async function matchKeys(work: Work): Promise<KeyMatch> {
   // A repeated change of a new row names its old id, which may be another row's on main.
   const isSameRow = (key: RequestKey | undefined): boolean =>
     act !== 'created' || (mainsId !== null && idIn(key) === mainsId);
-  const repeats = requests.map((lost, index) => isRepeat(work, lost, mains[index]) && isSameRow(mains[index]));
-  const isRepeated = repeats.every(Boolean) && (await hasSameParents(work, replyIn(mains.at(-1))));
+  const repeats = requests.map((lost, index) => isRepeat(task, lost, mains[index]) && isSameRow(mains[index]));
+  const isRepeated = repeats.every(Boolean) && (await hasSameParents(task, replyIn(mains.at(-1))));
   return { verdict: isRepeated ? 'repeated' : 'suspected', mainsId, taken, repeats };
 }
 
 /** A key from before the fork is on both servers, and the old main took it anew only once it had expired. So it never passes. */
-function isRepeat({ list }: Work, lost: RequestKey | null, mains: RequestKey | undefined): boolean {
+function isRepeat({ list }: RowTask, lost: RequestKey | null, mains: RequestKey | undefined): boolean {
   if (lost === null || mains?.fingerprint !== lost.fingerprint) return false;
   const expiresMs = Date.parse(mains.expires_at);
   const sinceForkMs = expiresMs - LIFETIME_MS - Date.parse(forkTimeOf(list));
@@ -49,10 +49,10 @@ function isRepeat({ list }: Work, lost: RequestKey | null, mains: RequestKey | u
 }
 
 /** The same request names the same ids, but on main they may belong to other people. */
-async function hasSameParents(work: Work, reply: Readonly<Record<string, unknown>>): Promise<boolean> {
-  if (work.row.old === null) return true;
-  const names = referringColumns(work.table).filter((name) => typeof reply[name] === 'number');
-  const values = await withMainsKeys(work, work.row.old, names);
+async function hasSameParents(task: RowTask, reply: Readonly<Record<string, unknown>>): Promise<boolean> {
+  if (task.row.old === null) return true;
+  const names = referringColumns(task.table).filter((name) => typeof reply[name] === 'number');
+  const values = await withMainsKeys(task, task.row.old, names);
   return names.every((name) => values[name] === String(reply[name]));
 }
 
@@ -60,10 +60,10 @@ async function hasSameParents(work: Work, reply: Readonly<Record<string, unknown
  * Stores the row's keys, so that a client which repeats its request later gets the reply, and writes no second row. A row that was
  * already there lacks the later changes, so their keys are left out.
  */
-export async function storeKeys({ context, adding, table, row }: Work, { taken }: KeyMatch, done: Done) {
+export async function storeKeys({ context, adding, table, row }: RowTask, { taken }: KeyMatch, result: RowResult) {
   const { requests = [] } = row;
-  const applied = done.was_there === true ? requests.slice(0, Number(row.act === 'created')) : requests;
-  const [old, onMain] = [row.old ?? {}, { ...done.written, ...done.new_key }];
+  const applied = result.was_there === true ? requests.slice(0, Number(row.act === 'created')) : requests;
+  const [old, onMain] = [row.old ?? {}, { ...result.written, ...result.new_key }];
   const moved = ['id', ...referringColumns(table)].filter((name) => onMain[name] != null && onMain[name] !== old[name]);
   for (const key of applied) {
     if (key === null || taken.has(key.id) || Date.parse(key.expires_at) <= context.clock.nowMs()) continue;

@@ -2,8 +2,8 @@
 import type { ConflictChoice, RowConflict } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { hideSecrets, type Work } from './row-work.ts';
-import type { Consent } from './suspect-duplicate.ts';
+import { hideSecrets, type RowTask } from './row-task.ts';
+import type { Answers } from './suspect-duplicate.ts';
 
 type Question = Omit<RowConflict, 'id'>;
 
@@ -19,11 +19,11 @@ export class OpenConflicts extends Fault {
 
 /** @throws OpenConflicts unless each has a choice; Fault INVALID_REQUEST for a renewal that is not offered. */
 export function requireChoices<Asked extends Question>(
-  work: Work,
+  task: RowTask,
   questions: readonly Asked[],
-  { keep }: Consent,
+  { keep }: Answers,
 ): (Asked & { readonly choice: ConflictChoice })[] {
-  const idOf = ({ main }: Question): string => hideSecrets(work)(JSON.stringify([work.row.number, main]));
+  const idOf = ({ main }: Question): string => hideSecrets(task)(JSON.stringify([task.row.number, main]));
   const ids = questions.map(idOf);
   const refuse = (sentence: Sentence): OpenConflicts =>
     new OpenConflicts(

@@ -2,9 +2,9 @@
 import { MERGED_TABLES } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import { BUSINESS_TABLES, type LostRow, type LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
-import { isMergedByValue } from './merge-row.ts';
+import { isMergedByValue } from './merge-radius-row.ts';
 import { storedRowsOf, type ListedRow } from './read-lost-rows.ts';
-import { BATCH_ROWS } from './row-work.ts';
+import { BATCH_ROWS } from './row-task.ts';
 
 /** So many rows are in memory at once. One call adds about as many. */
 const WINDOW_ROWS = 200 * BATCH_ROWS;

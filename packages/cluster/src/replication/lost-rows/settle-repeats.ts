@@ -10,20 +10,20 @@ import { isMainsOwn, matchKeys } from './request-keys.ts';
 import {
   alreadyThere,
   BATCH_ROWS,
-  beginListWork,
-  isConflict,
+  beginListTask,
+  isRefusal,
   matchOrigins,
   recordRow,
   requireWrites,
-  type Work,
-} from './row-work.ts';
+  type RowTask,
+} from './row-task.ts';
 
 /** @throws Fault READ_ONLY; the faults of the database and of the disk. The caller may repeat the call. */
 export async function settleRepeats(context: ReplicationContext, list: LostRowList): Promise<void> {
   const candidates = await findCandidates(context, list);
   if (candidates.length === 0) return;
-  const work = beginListWork(context, list);
-  const known = await addedElsewhere(context, list, work.find);
+  const task = beginListTask(context, list);
+  const known = await addedElsewhere(context, list, task.find);
   for (const { name } of list.tables) {
     const rows = candidates.filter(({ table }) => table === name);
     for (let start = 0; start < rows.length; start += BATCH_ROWS) {
@@ -31,7 +31,7 @@ export async function settleRepeats(context: ReplicationContext, list: LostRowLi
       await context.addedRows.change(list.id, async (own) => {
         const [adding, table] = [withAdded(own, known), await own.table(name)];
         if (table === null) return;
-        for (const row of rows.slice(start, start + BATCH_ROWS)) await settle({ ...work, adding, table, row });
+        for (const row of rows.slice(start, start + BATCH_ROWS)) await settle({ ...task, adding, table, row });
       });
     }
   }
@@ -54,13 +54,13 @@ async function findCandidates(context: ReplicationContext, list: LostRowList): P
   return found;
 }
 
-async function settle(work: Work): Promise<void> {
-  if ((await work.adding.added(work.row.number)) !== null) return;
+async function settle(task: RowTask): Promise<void> {
+  if ((await task.adding.added(task.row.number)) !== null) return;
   try {
-    const origins = await matchOrigins(work);
-    const { verdict, mainsId } = origins.areAllSettled ? { verdict: 'repeated', ...origins } : await matchKeys(work);
-    if (verdict === 'repeated') await recordRow(work, alreadyThere(work, mainsId), 'system');
+    const origins = await matchOrigins(task);
+    const { verdict, mainsId } = origins.areAllSettled ? { verdict: 'repeated', ...origins } : await matchKeys(task);
+    if (verdict === 'repeated') await recordRow(task, alreadyThere(task, mainsId), 'system');
   } catch (error) {
-    if (!isConflict(error)) throw error;
+    if (!isRefusal(error)) throw error;
   }
 }

@@ -1,14 +1,14 @@
 /** A row may have several edits, of which main has only some (docs/safety.md#conflicts). */
-import type { Work } from './row-work.ts';
-import type { Terms } from './suspect-duplicate.ts';
+import type { RowTask } from './row-task.ts';
+import type { Decision } from './suspect-duplicate.ts';
 
 /** Returns how many of the edits of one column main has. */
 export type SharedEdits = (column: string) => 'all' | 'some' | 'none';
 
 /** Main has an edit from another list, from a repeated request, or on the admin's word about its key. */
 export async function findSharedEdits(
-  { adding, row }: Work,
-  { keys, if_duplicate: choice }: Terms,
+  { adding, row }: RowTask,
+  { keys, if_duplicate: choice }: Decision,
 ): Promise<SharedEdits> {
   const { entries = [], entry_columns: columns, requests = [] } = row;
   if (columns === undefined) return () => 'none';

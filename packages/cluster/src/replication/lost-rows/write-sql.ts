@@ -10,7 +10,7 @@ import {
   type RowValues,
   type StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
-import { paymentOf } from './own-payments.ts';
+import { paymentOf } from './claimed-rows.ts';
 
 /** Only a list of an older panel has these rows. The database counts them from `radacct`, so they would count twice. */
 export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);

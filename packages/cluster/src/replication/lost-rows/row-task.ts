@@ -2,11 +2,11 @@
 import { Fault, type ErrorCode } from '@proxpanel/contracts/fault';
 import type { AddedRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
-import type { AddedDeed, Adding, MainsTable } from '../../ports/lost-row-ports.ts';
+import type { RowAuditEntry, Adding, MainsTable } from '../../ports/lost-row-ports.ts';
 import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { codeOfSecret } from './make-list.ts';
-import { createOwnPayments, type OwnPayments } from './own-payments.ts';
+import { createClaimedRows, type ClaimedRows } from './claimed-rows.ts';
 import type { ListedRow } from './read-lost-rows.ts';
 import { createRowIndex, type RowIndex } from './row-index.ts';
 import { keyOf } from './row-values.ts';
@@ -15,30 +15,30 @@ import { keyOf } from './row-values.ts';
 export const BATCH_ROWS = 50;
 
 /** For one call. */
-export interface ListWork {
+export interface ListTask {
   readonly context: ReplicationContext;
   readonly list: LostRowList;
   readonly find: RowIndex;
-  readonly ownPayments: OwnPayments;
+  readonly claimed: ClaimedRows;
 }
 
-export interface Work extends ListWork {
+export interface RowTask extends ListTask {
   readonly adding: Adding;
   readonly table: MainsTable;
   readonly row: ListedRow;
 }
 
-export interface Done extends Pick<AddedRow, 'new_key' | 'missing_secrets' | 'was_there' | 'had_conflict'> {
+export interface RowResult extends Pick<AddedRow, 'new_key' | 'missing_secrets' | 'was_there' | 'had_conflict'> {
   /** For the audit log, if it is not what the old main did. */
-  readonly act?: AddedDeed['act'];
+  readonly act?: RowAuditEntry['act'];
   readonly changes: Readonly<Record<string, unknown>>;
   /** The values with which main has the row, if they were written. */
   readonly written?: RowValues;
 }
 
-export const NOTHING: Done = { new_key: null, missing_secrets: [], changes: {} };
+export const NO_CHANGE: RowResult = { new_key: null, missing_secrets: [], changes: {} };
 
-const CONFLICTS: ReadonlySet<ErrorCode> = new Set([
+const REFUSALS: ReadonlySet<ErrorCode> = new Set([
   'CONFIRMATION_NEEDED',
   'DUPLICATE',
   'IN_USE',
@@ -47,10 +47,10 @@ const CONFLICTS: ReadonlySet<ErrorCode> = new Set([
 ]);
 
 /** These faults are about one row. Any other one ends the call. */
-export const isConflict = (error: unknown): error is Fault => error instanceof Fault && CONFLICTS.has(error.code);
+export const isRefusal = (error: unknown): error is Fault => error instanceof Fault && REFUSALS.has(error.code);
 
-export function beginListWork(context: ReplicationContext, list: LostRowList): ListWork {
-  return { context, list, find: createRowIndex(context, list), ownPayments: createOwnPayments(context, list) };
+export function beginListTask(context: ReplicationContext, list: LostRowList): ListTask {
+  return { context, list, find: createRowIndex(context, list), claimed: createClaimedRows(context, list) };
 }
 
 /** The guard for writes lets all calls of the cluster pass. */
@@ -66,12 +66,15 @@ export async function requireTable(adding: Adding, name: string): Promise<MainsT
 }
 
 /** Returns the function that gives main's secrets the codes which they have in a list. */
-export function hideSecrets({ context }: Work): (secret: string) => string {
+export function hideSecrets({ context }: RowTask): (secret: string) => string {
   return (secret) => codeOfSecret(context, requireMembership(context.nodeFile.get()), secret);
 }
 
 /** Another list may have brought the same journal entries. `mainsId`: the id that this new row has got then. */
-export async function matchOrigins({ adding, row }: Work): Promise<{ areAllSettled: boolean; mainsId: string | null }> {
+export async function matchOrigins({
+  adding,
+  row,
+}: RowTask): Promise<{ areAllSettled: boolean; mainsId: string | null }> {
   if (row.entries === undefined) return { areAllSettled: false, mainsId: null };
   const settled = await adding.findOrigins(row.entries);
   const [mainsId = null] = row.act === 'created' ? settled.values() : [];
@@ -79,24 +82,33 @@ export async function matchOrigins({ adding, row }: Work): Promise<{ areAllSettl
 }
 
 /** @param mainsId the id of main's own row. null: it is the one in the list. */
-export function alreadyThere({ row }: Work, mainsId: string | null): Done {
+export function alreadyThere({ row }: RowTask, mainsId: string | null): RowResult {
   return {
-    ...NOTHING,
+    ...NO_CHANGE,
     new_key: mainsId === null || mainsId === row.old?.['id'] ? null : { id: mainsId },
     was_there: true,
   };
 }
 
 /** Notes that the row is on main now, also in the audit log and the journal. */
-export async function recordRow(work: Work, { changes, written: _written, act: ownAct, ...done }: Done, actor: string) {
-  const { context, adding, table, row } = work;
-  const added: AddedRow = { number: row.number, at: new Date(context.clock.nowMs()).toISOString(), by: actor, ...done };
-  const key = done.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
-  const act = done.was_there === true ? 'already_there' : (ownAct ?? row.act);
+export async function recordRow(
+  task: RowTask,
+  { changes, written: _written, act: ownAct, ...result }: RowResult,
+  actor: string,
+) {
+  const { context, adding, table, row } = task;
+  const added: AddedRow = {
+    number: row.number,
+    at: new Date(context.clock.nowMs()).toISOString(),
+    by: actor,
+    ...result,
+  };
+  const key = result.new_key ?? keyOf(table, row.old ?? row.main) ?? {};
+  const act = result.was_there === true ? 'already_there' : (ownAct ?? row.act);
   await adding.record(added, { act, row: [row.table, ...Object.values(key)].join(' '), changes });
   const origins = row.entries?.map((id, index) => ({ id, requestKey: row.requests?.[index]?.id ?? null }));
   if (origins !== undefined) await adding.noteOrigins(row.table, key['id'] ?? '', origins);
-  work.ownPayments.add(row, added);
+  task.claimed.add(row, added);
   return added;
 }
 
@@ -108,17 +120,17 @@ export function referringColumns({ references }: MainsTable): string[] {
  * A row may refer to a row that the old main has created. On main, that row may have another key, and its old key may belong to a
  * different person. Then an invoice would go to the wrong subscriber. So returns the row with main's keys in these columns.
  */
-export async function withMainsKeys(work: Work, old: RowValues, names: readonly string[]): Promise<RowValues> {
+export async function withMainsKeys(task: RowTask, old: RowValues, names: readonly string[]): Promise<RowValues> {
   const values = { ...old };
-  for (const { table: name, columns } of work.table.references) {
+  for (const { table: name, columns } of task.table.references) {
     if (!columns.some(([own]) => names.includes(own))) continue;
-    const parent = await work.find(
+    const parent = await task.find(
       name,
       Object.fromEntries(columns.map(([own, theirs]) => [theirs, old[own] ?? null])),
     );
-    if (parent?.act !== 'created' && name === 'users') Object.assign(values, await findUnlistedReseller(work, old));
-    if (parent?.act !== 'created' || parent.number === work.row.number) continue;
-    const added = await work.adding.added(parent.number);
+    if (parent?.act !== 'created' && name === 'users') Object.assign(values, await findUnlistedReseller(task, old));
+    if (parent?.act !== 'created' || parent.number === task.row.number) continue;
+    const added = await task.adding.added(parent.number);
     if (added === null) {
       const sentence = say('This row refers to a new row of "{name}" in this list. Add that row first.', { name });
       throw new Fault('NOT_AVAILABLE', sentence);
@@ -130,7 +142,7 @@ export async function withMainsKeys(work: Work, old: RowValues, names: readonly 
 
 /** A list with a gap may lack a new reseller, whose id main has given to another one. A payment must not go to that one. */
 async function findUnlistedReseller(
-  { list, adding, row }: Work,
+  { list, adding, row }: RowTask,
   { reseller_id: id = null }: RowValues,
 ): Promise<RowValues> {
   if (list.gaps.length === 0 || row.reseller === undefined || id !== row.old?.['reseller_id']) return {};

@@ -1,8 +1,8 @@
 /** The sessions that a merge must refuse. `harmless-return.pg.test.ts` has the others, with PostgreSQL's triggers. */
 import type { LostRow, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
-import type { Work } from './row-work.ts';
-import { mergeRow } from './merge-row.ts';
+import type { RowTask } from './row-task.ts';
+import { mergeRadiusRow } from './merge-radius-row.ts';
 import { mergeSession } from './merge-session.ts';
 
 const at = (time: string): string => `2026-01-01 ${time}:00+00`;
@@ -17,7 +17,13 @@ function merge(row: Pick<LostRow, 'act' | 'old' | 'main'>, stored: RowValues | n
   const lock = (key: RowValues) => Promise.resolve(stored?.['acctuniqueid'] === key['acctuniqueid'] ? stored : null);
   const table = { columns: Object.keys(open).map((name) => ({ name })), references: [], lock };
   const [adding, find] = [{ findMovedSession: async () => null }, async () => undefined];
-  return mergeRow({ list: { tables: [] }, adding, find, table, row: { table: 'radacct', ...row } } as unknown as Work);
+  return mergeRadiusRow({
+    list: { tables: [] },
+    adding,
+    find,
+    table,
+    row: { table: 'radacct', ...row },
+  } as unknown as RowTask);
 }
 
 test.each([

@@ -4,10 +4,10 @@ import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isLater, isSameSession, mergeSession } from './merge-session.ts';
 import { pick, requireWholeRow, writableIn } from './row-values.ts';
-import { NOTHING, type Done, type Work } from './row-work.ts';
+import { NO_CHANGE, type RowResult, type RowTask } from './row-task.ts';
 import { findSubscriber } from './session-subscriber.ts';
 
-type Merge = (work: Work, old: RowValues) => Promise<Done>;
+type Merge = (task: RowTask, old: RowValues) => Promise<RowResult>;
 
 const MERGES: ReadonlyMap<string, Merge> = new Map([
   ['radacct', mergeAccounting],
@@ -18,35 +18,35 @@ const MERGES: ReadonlyMap<string, Merge> = new Map([
 export const isMergedByValue = (table: string): boolean => MERGES.has(table);
 
 /** @throws Fault DUPLICATE or NOT_AVAILABLE if a person has to decide; the faults of the table's constraints. */
-export function mergeRow(work: Work): Promise<Done> {
-  const { list, table, row } = work;
+export function mergeRadiusRow(task: RowTask): Promise<RowResult> {
+  const { list, table, row } = task;
   const merge = MERGES.get(row.table);
   if (merge === undefined || row.old === null) throw new Error(`This row of ${row.table} cannot be merged.`);
   requireWholeRow(list, table, row.table, row.old);
-  return merge(work, pick(row.old, writableIn(table, row.old)));
+  return merge(task, pick(row.old, writableIn(table, row.old)));
 }
 
-async function mergeAccounting(work: Work, old: RowValues): Promise<Done> {
-  const { adding, table } = work;
+async function mergeAccounting(task: RowTask, old: RowValues): Promise<RowResult> {
+  const { adding, table } = task;
   // In the order in which a record takes its locks.
-  const main = await lockSession(work, old);
-  const subscriber = await findSubscriber(work);
+  const main = await lockSession(task, old);
+  const subscriber = await findSubscriber(task);
   if (main === null) {
-    await requireNewSession(work, old);
+    await requireNewSession(task, old);
     // Programs that bill by `radacctid` expect a new row to have a higher one.
     const key = { radacctid: await table.nextNumber('radacctid') };
     await table.insert({ ...old, ...key });
     if (subscriber !== null) await adding.bindSession(key.radacctid, subscriber, true);
-    return { ...NOTHING, new_key: key, changes: { ...old, ...key } };
+    return { ...NO_CHANGE, new_key: key, changes: { ...old, ...key } };
   }
   const key = { radacctid: main['radacctid'] ?? '' };
   if (subscriber !== null) await adding.bindSession(key.radacctid, subscriber, false);
-  const done = await update(work, key, main, mergeSession(old, main));
-  return { ...done, new_key: key.radacctid === old['radacctid'] ? null : key };
+  const result = await update(task, key, main, mergeSession(old, main));
+  return { ...result, new_key: key.radacctid === old['radacctid'] ? null : key };
 }
 
 /** Returns main's row of this session, or null. */
-async function lockSession({ adding, table }: Work, old: RowValues): Promise<RowValues | null> {
+async function lockSession({ adding, table }: RowTask, old: RowValues): Promise<RowValues | null> {
   const main = await table.lock(pick(old, ['acctuniqueid']));
   if (main !== null && isSameSession(old, main)) return main;
   const radacctid = await adding.findMovedSession(old);
@@ -56,7 +56,7 @@ async function lockSession({ adding, table }: Work, old: RowValues): Promise<Row
 }
 
 /** An insert would count the traffic twice if main had this session. A server renames a session when its id is used again. */
-async function requireNewSession({ table, row }: Work, old: RowValues): Promise<void> {
+async function requireNewSession({ table, row }: RowTask, old: RowValues): Promise<void> {
   const suffix = `-${old['radacctid'] ?? ''}`;
   const id = old['acctuniqueid'] ?? '';
   const isRenamedHere =
@@ -67,16 +67,16 @@ async function requireNewSession({ table, row }: Work, old: RowValues): Promise<
   }
 }
 
-async function mergeRestart(work: Work, old: RowValues): Promise<Done> {
+async function mergeRestart(task: RowTask, old: RowValues): Promise<RowResult> {
   const key = pick(old, ['nasipaddress']);
-  const main = await work.table.lock(key);
-  if (main !== null) return update(work, key, main, isLater(old, main, 'reloadtime') ? pick(old, ['reloadtime']) : {});
-  await work.table.insert(old);
-  return { ...NOTHING, changes: old };
+  const main = await task.table.lock(key);
+  if (main !== null) return update(task, key, main, isLater(old, main, 'reloadtime') ? pick(old, ['reloadtime']) : {});
+  await task.table.insert(old);
+  return { ...NO_CHANGE, changes: old };
 }
 
-async function update({ table }: Work, key: RowValues, main: RowValues, values: RowValues): Promise<Done> {
+async function update({ table }: RowTask, key: RowValues, main: RowValues, values: RowValues): Promise<RowResult> {
   const changes = Object.entries(values).map(([name, value]) => [name, [main[name], value]] as const);
   if (changes.length > 0) await table.update(key, values);
-  return { ...NOTHING, changes: Object.fromEntries(changes) };
+  return { ...NO_CHANGE, changes: Object.fromEntries(changes) };
 }

@@ -20,7 +20,7 @@ export function paymentOf(table: string, row: RowValues): { values: RowValues; t
   return { values: pick(row, [party, 'amount_minor']), timeColumn };
 }
 
-export interface OwnPayments {
+export interface ClaimedRows {
   /** Reads the list once, if this table has payments. Call it before the transaction, whose locks must not wait for that. */
   load(table: string): Promise<void>;
   add(row: LostRow, added: AddedRow): void;
@@ -28,10 +28,10 @@ export interface OwnPayments {
   firstOther(table: string, ids: readonly string[]): string | undefined;
 }
 
-export function createOwnPayments(context: ReplicationContext, list: LostRowList): OwnPayments {
+export function createClaimedRows(context: ReplicationContext, list: LostRowList): ClaimedRows {
   const own = new Set<string>();
   const loads = new Map<string, Promise<void>>();
-  const add: OwnPayments['add'] = ({ table, act, old }, { new_key: newKey }) => {
+  const add: ClaimedRows['add'] = ({ table, act, old }, { new_key: newKey }) => {
     if (act === 'created' && TIME_COLUMNS.has(table)) own.add(`${table} ${String((newKey ?? old)?.['id'])}`);
   };
   const addEarlier = async (table: string): Promise<void> => {
