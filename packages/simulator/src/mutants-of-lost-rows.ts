@@ -14,17 +14,17 @@ export const MUTANTS_OF_LOST_ROWS: Readonly<Record<string, Mutant>> = {
   added_twice: {
     what: 'failover.md#add-a-row-to-main: a second click adds the row again',
     scenario: null,
-    edits: [cluster(ADDING, 'if (before !== null) return before;', '')],
+    edits: [cluster(ADDING, 'if (before !== null) return', 'if (false) return')],
   },
   parent_of_stranger: {
     what: 'failover.md#add-a-row-to-main: a row keeps the old key of the row to which it refers',
     scenario: null,
-    edits: [cluster('replication/lost-rows/row-task.ts', 'added.new_key?.[theirs] ?? old[own]', 'old[own]')],
+    edits: [cluster('replication/lost-rows/mains-keys.ts', 'added.new_key?.[theirs] ?? old[own]', 'old[own]')],
   },
   change_overwritten: {
     what: "failover.md#add-a-row-to-main: a row replaces main's own change",
     scenario: null,
-    edits: [cluster(ADDING, '!row.is_changed_on_main && differing', 'differing')],
+    edits: [cluster('replication/lost-rows/pick-version.ts', '!row.is_changed_on_main && differing', 'differing')],
   },
   business_row_dropped: {
     what: 'safety.md#rejoin: without an arbiter, a server with business rows rejoins by itself',

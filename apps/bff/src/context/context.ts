@@ -238,7 +238,7 @@ async function openAdapters(environment: Environment, log: Logger, clock: Ports[
     seal: createSeal(),
     panelFacts: describePanel(connections.panel),
     uploads,
-    ...(await openLostRowPorts(connections, stateDir, log)),
+    ...(await openLostRowPorts(connections, environment, log)),
   };
   return {
     own,

@@ -3,11 +3,11 @@ import { memberAnswers } from '@proxpanel/cluster/member-api/answer-member';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { addAllRows } from '@proxpanel/cluster/replication/lost-rows/add-all-rows';
 import { addLostRow } from '@proxpanel/cluster/replication/lost-rows/add-lost-row';
+import { answerDuplicates } from '@proxpanel/cluster/replication/lost-rows/answer-duplicates';
 import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
 import { giveUpRows } from '@proxpanel/cluster/replication/lost-rows/give-up-rows';
-import { readAddedRows } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
-import { readConflicts } from '@proxpanel/cluster/replication/lost-rows/read-conflicts';
+import { readAddedRows, readProgress } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
 import {
   pageOfRows,
   readerOf,
@@ -15,6 +15,8 @@ import {
   rowsOf,
   storedRowsOf,
 } from '@proxpanel/cluster/replication/lost-rows/read-lost-rows';
+import { readOpenRows } from '@proxpanel/cluster/replication/lost-rows/read-open-rows';
+import { readOptions } from '@proxpanel/cluster/replication/lost-rows/read-options';
 import { asSql } from '@proxpanel/cluster/replication/lost-rows/write-sql';
 import { rejoinMember } from '@proxpanel/cluster/replication/rejoin-member';
 import type { LostRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
@@ -47,8 +49,11 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
   });
   register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
   register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
-  register('rowConflicts', ({ params, query }) => readConflicts(context, params.id, query));
+  register('rowConflicts', ({ params, query }) => readOptions(context, params.id, query));
   register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
+  register('answerDuplicates', ({ params, body, user }) => answerDuplicates(context, params.id, body, user.username));
+  register('addingProgress', ({ params }) => readProgress(context, params.id));
+  register('openRows', ({ params }) => readOpenRows(context, params.id));
   register('giveUpRows', ({ params, body, user }) => giveUpRows(context, params.id, body, user.username));
   register('rejoinMember', ({ params }) => rejoinMember(context, params.id));
   register('takeRejoin', (call) => memberAnswers.takeRejoin(context, call));

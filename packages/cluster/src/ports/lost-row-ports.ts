@@ -139,10 +139,20 @@ export interface Since {
 export interface MainsTable {
   readonly columns: readonly MainsColumn[];
   readonly references: readonly Reference[];
+  /** The columns of each unique key but the primary one. */
+  readonly uniques: readonly (readonly string[])[];
   /** Returns the row with this key, with codes in place of its secrets. Nobody else can change it until the transaction ends. */
   lock(key: RowValues, hide?: ReadRowsOptions['hide']): Promise<RowValues | null>;
   /** Returns the ids of the rows with these values that main has created since the fork, oldest first. Only reads. */
   createdSince(values: RowValues, since: Since): Promise<string[]>;
+  /** Returns this row's values at its creation, without secrets. null: the journal has no creation after this position. */
+  asCreated(id: string, afterLsn: string): Promise<RowValues | null>;
+  /** Returns the ids of the rows that were created after this position and have another value in `column` now, by the first one. */
+  renamedSince(column: string, afterLsn: string): Promise<ReadonlyMap<string, string>>;
+  /** Returns those columns of `sealed` in which this row has the same secret, also if it was encrypted apart. */
+  sameSecrets(key: RowValues, sealed: RowValues): Promise<string[]>;
+  /** Throws as `remove` would if other rows need this one. Only reads. */
+  checkRemoval(key: RowValues): Promise<void>;
   /** Throws as `insert` would if a unique or foreign key refuses these values. Only reads. */
   check(values: RowValues): Promise<void>;
   /** Returns the next number that the database counts for this column. */
@@ -168,8 +178,28 @@ interface Origin {
   readonly requestKey: string | null;
 }
 
+/**
+ * - `arrived`: the account has the old main's password, which is valid.
+ * - `kept`: it has main's, which stays as valid as it was.
+ * - `unknown`: no password is valid until somebody sets one.
+ */
+export type PasswordState = 'arrived' | 'kept' | 'unknown';
+
+/** What a row of `users` needs besides its values (docs/safety.md#staff-accounts). */
+export interface StaffAccounts {
+  /** Locks all admins, in the order in which each change of an account does. Returns the ids of those who can sign in. */
+  lockAdmins(): Promise<string[]>;
+  /** Returns whether main has revoked the credentials of this version. */
+  isOutdated(version: RowValues): Promise<boolean>;
+  /** Stores rows of `revoked_tokens`, except those that would make an account of main outdated. */
+  revoke(rows: readonly RowValues[]): Promise<void>;
+  /** Ends the sessions of both versions. Main's row with this id, if there is one, gets a value above both. */
+  endSessions(id: string, old: RowValues, password: PasswordState): Promise<void>;
+}
+
 /** One transaction on main. No other row of a list is added at the same time. */
 export interface Adding {
+  readonly accounts: StaffAccounts;
   /** null: main has no such table, or the panel may not change it. */
   table(name: string): Promise<MainsTable | null>;
   /** null: this row of the list was not added yet. */
@@ -194,8 +224,8 @@ export interface Adding {
   noteOrigins(table: string, rowId: string, origins: readonly Origin[]): Promise<void>;
   /** Gives a subscriber back the invoices that its deletion on main has detached. */
   reattachInvoices(subscriberId: string): Promise<void>;
-  /** Returns the expiry that Renew gives. null: the service is gone or has no period, or the date is out of range. */
-  renewedExpiry(serviceId: string, expiresAtMs: number): Promise<string | null>;
+  /** Returns the expiry that Renew gives now, or gave at `atMs`. null: the service is gone or has no period, or the date is out of range. */
+  renewedExpiry(serviceId: string, expiresAtMs: number, atMs?: number): Promise<string | null>;
 }
 
 export interface AddedRowsPort extends Pick<Adding, 'findOrigins'> {

@@ -23,13 +23,18 @@ const REFERENCES: Readonly<Record<string, MainsTable['references']>> = {
   reseller_transactions: [{ table: 'users', columns: [['reseller_id', 'id']] }],
 };
 
+const UNIQUES: Readonly<Record<string, MainsTable['uniques']>> = {
+  subscribers: [['username'], ['fixed_ip']],
+  users: [['username']],
+};
+
 const columnsOf = (world: World, table: string) =>
   [...(COLUMNS[table] ?? []), ...(world.moreColumns[table] ?? [])].map((name) => ({
     name,
     is_key: KEYS.includes(name),
     is_counted: KEYS.includes(name),
     is_generated: false,
-    may_be_secret: name.includes('password'),
+    may_be_secret: /password|second_factor/.test(name),
     is_required: false,
   }));
 
@@ -55,6 +60,14 @@ function createWorld() {
     origins: new Map<string, string>(),
     deletedSubscribers: [] as string[],
     reattached: [] as string[],
+    /** The ids of the admins who can sign in. */
+    admins: [] as string[],
+    revokedValues: [] as string[],
+    endedSessions: [] as string[],
+    /** The values with which main has created a row, by table and id. Missing: its present ones. */
+    firstValues: new Map<string, RowValues>(),
+    /** The `sealed` values of main's rows, by table and id. */
+    secrets: new Map<string, RowValues>(),
     /** Columns that a table has besides the usual ones. */
     moreColumns: {} as Record<string, readonly string[]>,
   };
@@ -105,6 +118,12 @@ function addedRowsOf(world: World): AddedRowsPort {
   const findOrigins = async (ids: readonly string[]) => new Map([...world.origins].filter(([id]) => ids.includes(id)));
   const addedFrom = (id: string) => world.added.filter(({ listId }) => listId === id);
   const addingOf = (listId: string): Adding => ({
+    accounts: {
+      lockAdmins: async () => world.admins,
+      isOutdated: async ({ sessions_valid_from: value }) => world.revokedValues.includes(value ?? ''),
+      revoke: async (rows) => void (world.tables['revoked_tokens'] ??= []).push(...rows),
+      endSessions: async (id, _, password) => void world.endedSessions.push(`${id} ${password}`),
+    },
     table: async (name) => tableOf(world, name),
     added: async (number) => addedFrom(listId).find((row) => row.number === number) ?? null,
     record: async (row, deed) => void [world.added.push({ ...row, listId }), world.audit.push({ by: row.by, ...deed })],
@@ -142,10 +161,22 @@ function tableOf(world: World, name: string): MainsTable {
   const rows = (world.tables[name] ??= []);
   const fitting = (values: RowValues) =>
     rows.filter((row) => Object.keys(values).every((each) => row[each] === values[each]));
+  const firstOf = (row: RowValues): RowValues => ({ ...row, ...world.firstValues.get(`${name} ${String(row['id'])}`) });
   return {
     columns: columnsOf(world, name),
     references: REFERENCES[name] ?? [],
     lock: async (key) => fitting(key)[0] ?? null,
+    uniques: UNIQUES[name] ?? [],
+    checkRemoval: async () => undefined,
+    asCreated: async (id) => firstOf(fitting({ id })[0] ?? {}),
+    renamedSince: async (column) =>
+      new Map(
+        rows
+          .filter((row) => firstOf(row)[column] !== row[column])
+          .map((row) => [firstOf(row)[column] ?? '', row['id'] ?? '']),
+      ),
+    sameSecrets: async ({ id }, sealed) =>
+      Object.keys(sealed).filter((column) => world.secrets.get(`${name} ${String(id)}`)?.[column] === sealed[column]),
     createdSince: async (values) => fitting(values).map(({ id }) => id ?? ''),
     async check({ subscriber_id: id }) {
       if (id != null && world.deletedSubscribers.includes(id))

@@ -27,13 +27,15 @@ const apiTokenSchema = z.object({
 });
 export type ApiToken = z.infer<typeof apiTokenSchema>;
 
+export const tokenNameSchema = z
+  .string()
+  .trim()
+  .min(1, 'The name is empty.')
+  .max(64, 'The name may have at most 64 characters.')
+  .pipe(displayNameSchema);
+
 export const newTokenSchema = z.object({
-  name: z
-    .string()
-    .trim()
-    .min(1, 'The name is empty.')
-    .max(64, 'The name may have at most 64 characters.')
-    .pipe(displayNameSchema),
+  name: tokenNameSchema,
   scopes: z
     .array(z.enum(TOKEN_SCOPES, `The scopes are ${TOKEN_SCOPES.join(', ')}.`))
     .min(1, 'Choose at least one scope.'),

@@ -1,13 +1,16 @@
 /**
  * After a failover, the old main may have rows that the new main never got. They are kept in a list before the repair removes
  * them (docs/failover.md#rows-of-the-old-main).
+ *
+ * A row has up to three versions, which have the same names everywhere: `old` is the old main's, `main` is the present main's, and
+ * `earlier` has the values that the old main has replaced.
  */
 import { z } from 'zod';
 import { pageLimitSchema } from '../api/paging.ts';
 import { lsnSchema, nodeIdSchema, reasonSchema, timestampSchema, uuidSchema } from '../primitives.ts';
 
 /** A row: each column with its value as PostgreSQL writes it. A secret is replaced by `hidden:` and a code that changes with it. */
-const valuesSchema = z.record(z.string(), z.string().nullable());
+export const valuesSchema = z.record(z.string(), z.string().nullable());
 export type RowValues = z.infer<typeof valuesSchema>;
 
 export const HIDDEN = 'hidden:';
@@ -51,7 +54,7 @@ export type SessionSubscriber = z.infer<typeof sessionSubscriberSchema>;
 
 /** A row as the servers keep it. No reply to a person has these fields, and an older panel ignores them. */
 export const storedRowSchema = lostRowSchema.extend({
-  /** The values that are encrypted with PANEL_ENCRYPTION_KEY, by column. */
+  /** The secrets that are hashed, or encrypted with PANEL_ENCRYPTION_KEY, by column. */
   sealed: z.record(z.string(), z.string()).optional(),
   /** The idempotency key of each transaction that wrote the row, oldest first. null: it had none. Missing: none had one. */
   requests: z.array(requestKeySchema.nullable()).optional(),
@@ -88,7 +91,9 @@ export const BUSINESS_TABLES: readonly string[] = [...JOURNALLED_TABLES, 'radacc
 export const UNIQUE_NAMES: ReadonlyMap<string, string> = new Map([
   ['subscribers', 'username'],
   ['services', 'name'],
+  ['bandwidth_rules', 'name'],
   ['nas_devices', 'name'],
+  ['users', 'username'],
 ]);
 
 /** A foreign key: the table to which it refers, and each own column with the column of that table. */
@@ -209,9 +214,10 @@ export type NumberedRow = z.infer<typeof numberedRowSchema>;
 export const lostRowsReplySchema = z.object({ rows: z.array(numberedRowSchema), next: z.int().nullable() });
 
 /** Columns of one row that both servers have changed, and that are decided together. */
-const rowConflictSchema = z.object({
+export const rowConflictSchema = z.object({
   /** Changes with main's values, so that no choice replaces a value which the admin has not seen. */
   id: z.string(),
+  /** Empty: not known, because the row is not from the change journal. */
   earlier: valuesSchema,
   /** null: that server has deleted the row. */
   old: valuesSchema.nullable(),
@@ -220,24 +226,17 @@ const rowConflictSchema = z.object({
   renews_to: timestampSchema.optional(),
   /** The version that this renewal continues, with its service and reseller. */
   renews: z.enum(['old', 'main']).optional(),
+  /** Only if the other version was renewed several times: how often, and the expiry after as many further renewals. */
+  renewals: z.int().positive().optional(),
+  renews_all_to: timestampSchema.optional(),
 });
 export type RowConflict = z.infer<typeof rowConflictSchema>;
 
-const conflictChoiceSchema = z.enum(['old', 'main', 'renew']);
+/** Send `renew_all` only for a conflict with `renews_all_to`. */
+const conflictChoiceSchema = z.enum(['old', 'main', 'renew', 'renew_all']);
 export type ConflictChoice = z.infer<typeof conflictChoiceSchema>;
 
-const duplicateChoiceSchema = z.enum(['add', 'already_there']);
-
-export const rowConflictsQuerySchema = z.object({
-  number: z.coerce.number().int().nonnegative(),
-  if_duplicate: duplicateChoiceSchema.optional(),
-});
-export const rowConflictsReplySchema = z.object({
-  /** Empty: there is nothing to choose. */
-  conflicts: z.array(rowConflictSchema),
-  /** The names of the rows to which the values refer, by column and id. */
-  names: z.record(z.string(), z.record(z.string(), z.string())),
-});
+export const duplicateChoiceSchema = z.enum(['add', 'already_there']);
 
 export const addLostRowBodySchema = z
   .object({
@@ -247,11 +246,14 @@ export const addLostRowBodySchema = z
     with_new_key: z.boolean().default(false),
     /**
      * For a suspected duplicate: `add` it anyway, or note that main's row is the same one. It has no default, because an older main
-     * refuses it. Send it only after a refusal that names this field, or for a row with `earlier` whose name main has.
+     * refuses it. Send it only after a refusal that names this field, for a row with `earlier` whose name main has, or if main has
+     * sent `options`.
      */
     if_duplicate: duplicateChoiceSchema.optional(),
     /** A choice for each of the row's conflicts, by its `id`. An older main names no conflicts, and refuses this field. */
     keep: z.record(z.string().max(64), conflictChoiceSchema).optional(),
+    /** Other values for the columns that main has named as `taken`. An older main names none, and refuses this field. */
+    instead: z.record(z.string().max(64), z.string().max(200).nullable()).optional(),
   })
   .strict();
 
@@ -270,6 +272,10 @@ export const addedRowSchema = z.object({
   had_conflict: z.literal(true).optional(),
 });
 export type AddedRow = z.infer<typeof addedRowSchema>;
+export const addLostRowReplySchema = addedRowSchema.extend({
+  /** The call had a choice, but the row was settled before, so the choice has changed nothing. */
+  was_settled: z.literal(true).optional(),
+});
 export const addedRowsReplySchema = z.object({
   added: z.array(addedRowSchema),
   /** How many they are, by table. Missing: main has an older panel. */
@@ -287,6 +293,10 @@ export const addedRowsReplySchema = z.object({
   given_up_renewals: z.int().nonnegative().optional(),
   /** The numbers of the oldest open rows that "Add all" never takes, such as deletions. Missing: main has an older panel. */
   manual: z.array(z.int().nonnegative()).optional(),
+  /** The numbers of the open staff accounts, oldest first. Other rows may refer to them. Missing: main has an older panel. */
+  staff: z.array(z.int().nonnegative()).optional(),
+  /** "Add all" takes `with_questions`, and main has the routes `duplicates`, `progress` and `open`. */
+  offers_questions: z.literal(true).optional(),
 });
 export type AddedRows = z.infer<typeof addedRowsReplySchema>;
 
@@ -312,11 +322,27 @@ export const addAllRowsBodySchema = z
      * refuses it: see `offers_changes`.
      */
     with_changes: z.boolean().optional(),
+    /** Also name all `questions` and `duplicates`. It has no default, because an older main refuses it: see `offers_questions`. */
+    with_questions: z.boolean().optional(),
   })
   .strict();
 
 /** The code of the reason with which "Add all" skips a row that main may have already. */
 export const SUSPECTED_DUPLICATE = 'SUSPECTED_DUPLICATE';
+
+/** A new row of the list, and a new row of main that seems to be the same one. */
+const duplicateSchema = z.object({
+  number: z.int().nonnegative(),
+  table: z.string(),
+  /** For an invoice or a payment: whose it is. */
+  name: z.string().nullable(),
+  main_id: z.string(),
+  /** Only for an invoice or a payment. Any other pair has equal values. */
+  money: z
+    .object({ amount_minor: z.int(), old_id: z.string(), old_at: timestampSchema, main_at: timestampSchema })
+    .optional(),
+});
+export type Duplicate = z.infer<typeof duplicateSchema>;
 
 export const addAllRowsReplySchema = z.object({
   /** How many new rows this call has added, by table. */
@@ -335,6 +361,10 @@ export const addAllRowsReplySchema = z.object({
   skipped: z.array(
     z.object({ number: z.int().nonnegative(), table: z.string(), name: z.string().nullable(), reason: reasonSchema }),
   ),
+  /** Only with `with_questions`: each skipped row is a question, or one of the `duplicates`, or waits for another row's answer. */
+  questions: z.array(z.object({ number: z.int().nonnegative(), table: z.string() })).optional(),
+  duplicates: z.array(duplicateSchema).optional(),
+  waiting: z.int().nonnegative().optional(),
   /** Where the call has stopped, because its time was up. null: at the end. */
   next: z.int().nullable(),
 });

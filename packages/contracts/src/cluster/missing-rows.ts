@@ -5,8 +5,14 @@ import { rowActSchema, type LostRow, type LostRowList } from './lost-rows.ts';
 /** Rows by table. A table without rows has no entry. */
 export type RowCounts = Readonly<Record<string, number>>;
 
-/** These rows stay in the list, and nobody has to add them. */
-const LOG_TABLES: ReadonlySet<string> = new Set(['audit_log', 'sign_ins', 'radpostauth', 'nasreload']);
+/** These rows stay in the list, and nobody has to add them. Revocations reach main by themselves (docs/safety.md#staff-accounts). */
+const LOG_TABLES: ReadonlySet<string> = new Set([
+  'audit_log',
+  'sign_ins',
+  'radpostauth',
+  'nasreload',
+  'revoked_tokens',
+]);
 
 /** Returns whether this row counts as missing until it is added or given up. */
 export function isMissed(row: Pick<LostRow, 'table' | 'act'>): boolean {

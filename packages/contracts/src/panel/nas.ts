@@ -20,7 +20,7 @@ const fields = z.object({
   ports: z.int().min(0).max(65_535).nullable(),
 });
 
-const typedAddressSchema = z
+export const routerAddressSchema = z
   .string({ error: missing('The address') })
   .overwrite(normalizeAddress)
   .pipe(fields.shape.address);
@@ -66,7 +66,7 @@ export type Nas = z.infer<typeof nasSchema>;
 
 export const createNasBodySchema = fields
   .extend({
-    address: typedAddressSchema,
+    address: routerAddressSchema,
     type: nasTypeSchema.default('mikrotik'),
     ports: fields.shape.ports.default(null),
     secret: radiusSecretSchema,
@@ -79,7 +79,7 @@ export const changeNasBodySchema = fields
   .partial()
   .extend({
     row_version: rowVersionSchema,
-    address: typedAddressSchema.optional(),
+    address: routerAddressSchema.optional(),
     secret: radiusSecretSchema.optional(),
     ...givenCoaFields,
   })

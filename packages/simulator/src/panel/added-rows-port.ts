@@ -38,6 +38,12 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
       const changes: RowChange[] = [];
       const additions: Addition[] = [];
       const result = await work({
+        accounts: {
+          lockAdmins: notSimulated,
+          isOutdated: notSimulated,
+          revoke: notSimulated,
+          endSessions: notSimulated,
+        },
         giveUp: notSimulated,
         lockKeys: notSimulated,
         storeKey: notSimulated,
@@ -99,6 +105,11 @@ function tableOf(
     references: table === 'writes' ? [{ table, columns: [['parent_id', 'id']] }] : [],
     lock: (key) => ask(() => find(key)),
     check: () => Promise.reject(new Error('The simulator adds rows without a preview.')),
+    uniques: [],
+    checkRemoval: notSimulated,
+    asCreated: notSimulated,
+    renamedSince: notSimulated,
+    sameSecrets: notSimulated,
     createdSince: notSimulated,
     nextNumber: () => ask(() => String(FIRST_NEW_ID + begun.number + numbered++)),
     insert: (values) =>

@@ -309,7 +309,7 @@ test('files that PostgreSQL has filled with zeros for later do not make the WAL 
 test('no name of a list becomes SQL, and only the panel’s own tables take its rows', async () => {
   const { connections, server } = pair.secondary;
   await prepareDatabase({ connections, nodeFile: connections.nodeFile, log: connections.log, radius: null });
-  await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
+  await createAddedRows(connections, String).change(crypto.randomUUID(), async (adding) => {
     for (const name of [
       'things',
       'cluster_nodes',
@@ -332,7 +332,7 @@ test('main’s row has its times as a list has them, and traffic counts for the 
   await server.query(`ALTER ROLE proxpanel_panel SET timezone = 'America/Lima'`);
   await server.query(`UPDATE radius_settings SET time_zone = 'Asia/Tokyo'`);
   await connections.panel.endIdle(5_000);
-  await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
+  await createAddedRows(connections, String).change(crypto.randomUUID(), async (adding) => {
     const subscriber = await (await adding.table('subscribers'))?.lock({ id: '900000' });
     expect(subscriber?.['created_at']).toMatch(/\+00$/);
     const session = { radacctid: '1500000', acctsessionid: 'a', acctuniqueid: 'a', nasipaddress: '10.0.0.1/32' };
@@ -350,7 +350,7 @@ test('added rows are all listed, in short statements', async () => {
     SELECT '${id}', n * 2, now(), 'admin', '{}' FROM generate_series(0, 5000) AS n`);
   const statements = vi.spyOn(connections.panel, 'query');
   const numbers: number[] = [];
-  for await (const { number } of createAddedRows(connections).list(id)) numbers.push(number);
+  for await (const { number } of createAddedRows(connections, String).list(id)) numbers.push(number);
   expect(numbers).toEqual(Array.from({ length: 5_001 }, (_, index) => index * 2));
   expect(statements).toHaveBeenCalledTimes(2);
 });

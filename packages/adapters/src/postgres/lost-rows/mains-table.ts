@@ -6,10 +6,11 @@ import pg from 'pg';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import type { MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
-import { say } from '@proxpanel/contracts/messages/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { writtenSinceSql } from '../formats/xids.ts';
+import { lookupsOf, type OpenSealed } from './mains-lookups.ts';
 import { mayBeSecret, namedValues, readTables, valuesSql, type TableOnDisk } from './row-tables.ts';
 
 type Transaction = Pick<Session, 'query'>;
@@ -46,6 +47,7 @@ export async function openMainsTable(
   transaction: Transaction,
   superuser: DatabasePool,
   name: string,
+  open: OpenSealed,
 ): Promise<MainsTable | null> {
   const table = (await readTables(superuser, [name]))[0];
   if (table === undefined) return null;
@@ -61,7 +63,10 @@ export async function openMainsTable(
       is_required: table.required.includes(column.name),
     })),
     references: table.references,
+    uniques: facts.keys.filter((key) => key.is_unique).map(({ columns }) => columns.map(([own]) => own)),
     check: (row) => checkKeys(transaction, facts.keys, row),
+    checkRemoval: (key) => checkDependants(transaction, oid, key),
+    ...lookupsOf(transaction, table, open),
     ...statementsOf(transaction, superuser, table),
   };
 }
@@ -77,11 +82,29 @@ async function checkKeys(transaction: Transaction, keys: readonly Key[], row: Ro
   }
 }
 
+/** The foreign keys that keep a row from being deleted. */
+const DEPENDANTS_SQL = `
+  SELECT conname AS rule, conrelid::regclass::text AS "table", own.attname AS own, theirs.attname AS theirs
+    FROM pg_constraint
+    JOIN pg_attribute AS own ON own.attrelid = conrelid AND own.attnum = conkey[1]
+    JOIN pg_attribute AS theirs ON theirs.attrelid = confrelid AND theirs.attnum = confkey[1]
+   WHERE confrelid = $1::regclass AND confdeltype IN ('a', 'r') AND cardinality(conkey) = 1 AND has_table_privilege(conrelid, 'SELECT')`;
+
+async function checkDependants(transaction: Transaction, oid: string, key: RowValues): Promise<void> {
+  const dependants = await transaction.query<Record<'rule' | 'table' | 'own' | 'theirs', string>>(DEPENDANTS_SQL, [
+    oid,
+  ]);
+  for (const { rule, table, own, theirs } of dependants) {
+    const sql = `SELECT FROM ${table} WHERE ${pg.escapeIdentifier(own)} = $1 LIMIT 1`;
+    if ((await transaction.query(sql, [key[theirs] ?? null])).length > 0) throw missingParent(rule);
+  }
+}
+
 function statementsOf(
   transaction: Transaction,
   superuser: DatabasePool,
   table: TableOnDisk,
-): Omit<MainsTable, 'columns' | 'references' | 'check'> {
+): Pick<MainsTable, 'lock' | 'createdSince' | 'nextNumber' | 'insert' | 'update' | 'remove'> {
   const columnsIn = (row: RowValues) => table.columns.filter(({ name }) => Object.hasOwn(row, name));
   const valuesIn = (row: RowValues) => columnsIn(row).map(({ name }) => row[name]);
   const equals = (row: RowValues, first = 1): string[] =>
@@ -164,11 +187,15 @@ function refusalOf(error: unknown): Fault {
 }
 
 function duplicate(rule: string): Fault {
-  if (rule === 'subscribers_username_key')
-    return new Fault('DUPLICATE', say('Main has another subscriber with this name.'));
   return new Fault('DUPLICATE', say('Main has another row with the same value ({rule}).', { rule }));
 }
 
 function missingParent(rule: string): Fault {
-  return new Fault('IN_USE', say('A row would then refer to a row that main does not have ({rule}).', { rule }));
+  return new Fault('IN_USE', sayMissingParent(rule));
+}
+
+function sayMissingParent(rule: string): Sentence {
+  if (rule.endsWith('_service_id_fkey')) return say('A row would then have a service that main does not have.');
+  if (rule.endsWith('_reseller_id_fkey')) return say('A row would then have a reseller that main does not have.');
+  return say('A row would then refer to a row that main does not have ({rule}).', { rule });
 }

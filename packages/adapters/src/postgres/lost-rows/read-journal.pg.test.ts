@@ -151,7 +151,7 @@ test('knows an added change by its origin, on both servers', async () => {
   const { connections } = pair.secondary;
   await prepareDatabase({ connections, nodeFile: connections.nodeFile, log: connections.log, radius: null });
   const entries = list.subscribers.get('new')?.entries ?? [];
-  await createAddedRows(connections).change(crypto.randomUUID(), async (adding) => {
+  await createAddedRows(connections, String).change(crypto.randomUUID(), async (adding) => {
     await (await adding.table('subscribers'))?.insert({ id: '500', username: 'new' });
     await adding.noteOrigins(
       'subscribers',
@@ -160,7 +160,9 @@ test('knows an added change by its origin, on both servers', async () => {
     );
   });
   expect((await listOf(pair.secondary, pair.main)).subscribers.get('new')?.entries).toEqual(entries);
-  const rowOn = async (node: Node) => [...(await createAddedRows(node.connections).findOrigins(entries)).values()];
+  const rowOn = async (node: Node) => [
+    ...(await createAddedRows(node.connections, String).findOrigins(entries)).values(),
+  ];
   expect([await rowOn(pair.main), await rowOn(pair.secondary)]).toEqual([['10'], ['500']]);
 });
 

@@ -22,9 +22,13 @@ const LONGEST_ROW = 50_000;
 const SECRET = /pass|secret|sealed|token|private_key|second_factor/i;
 /** FreeRADIUS' table `radcheck` has a password in the column `value` if `attribute` says so. */
 const SECRET_ATTRIBUTE = /pass|secret/i;
-const SEALED_COLUMNS: ReadonlyMap<string, string> = new Map([
-  ['subscribers', 'password_sealed'],
-  ['nas_devices', 'secret_sealed'],
+/** These secrets are encrypted or hashed, so they may go to main. Any other may be in clear, and never leaves its server. */
+const SEALED_COLUMNS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['subscribers', ['password_sealed']],
+  ['nas_devices', ['secret_sealed']],
+  ['users', ['password_hash', 'second_factor']],
+  ['api_tokens', ['token_hash']],
+  ['notification_targets', ['secrets_sealed']],
 ]);
 
 /**
@@ -147,14 +151,16 @@ export const isSecretColumn = (column: string): boolean => SECRET.test(column);
 /** Returns whether a list hides values of this column. */
 export const mayBeSecret = (column: string): boolean => SECRET.test(column) || column === 'value';
 
-/** Returns the row's encrypted password or secret. Other secrets may be in clear, so they never leave their server. */
+/** Returns the row's secrets that may go to main. */
 export function sealedValues(
   { name, columns }: RowTable,
   values: readonly (string | null)[],
 ): Pick<StoredRow, 'sealed'> {
-  const column = SEALED_COLUMNS.get(name);
-  const value = values[columns.findIndex((each) => each.name === column)];
-  return column === undefined || value == null || value.length > LONGEST_VALUE ? {} : { sealed: { [column]: value } };
+  const sealed = (SEALED_COLUMNS.get(name) ?? []).flatMap((column) => {
+    const value = values[columns.findIndex((each) => each.name === column)];
+    return value == null || value.length > LONGEST_VALUE ? [] : [[column, value] as const];
+  });
+  return sealed.length === 0 ? {} : { sealed: Object.fromEntries(sealed) };
 }
 
 /** Names the values, hides the secrets, and leaves out what is too long. */

@@ -13,9 +13,11 @@ import type { Connections } from '../connections/connection.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { detachedInvoicesSql } from '../journal/deletions.ts';
 import { originsIn } from '../journal/origins.ts';
+import type { OpenSealed } from '../lost-rows/mains-lookups.ts';
 import { openMainsTable } from '../lost-rows/mains-table.ts';
 import { KEY_COLUMNS } from '../lost-rows/read-writers.ts';
 import { sessionsIn } from '../lost-rows/session-subscribers.ts';
+import { accountsIn } from './added-accounts.ts';
 import { withAuditRow } from './audit.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
 import { lockKey } from './idempotency-keys.ts';
@@ -54,7 +56,10 @@ const asAddedRow = ({ was_there: wasThere, had_conflict: hadConflict, ...row }: 
   ...(hadConflict === true ? { had_conflict: true } : {}),
 });
 
-export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 'cluster'>): AddedRowsPort {
+export function createAddedRows(
+  { panel, cluster }: Pick<Connections, 'panel' | 'cluster'>,
+  open: OpenSealed,
+): AddedRowsPort {
   async function* inPages<Row extends { readonly number: number }>(sql: string, listId: string): AsyncGenerator<Row> {
     let page: Row[] = [];
     do {
@@ -87,11 +92,12 @@ export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 
         await query('SELECT pg_advisory_xact_lock($1)', [ADDING_LOCK]);
         const tables = new Map<string, MainsTable | null>();
         return work({
+          accounts: accountsIn(db, () => panel.clock.nowMs()),
           ...originsIn({ query }),
           ...sessionsIn({ query }),
           ...outcomesOf(listId, query, audit),
           async table(name) {
-            if (!tables.has(name)) tables.set(name, await openMainsTable({ query }, cluster, name));
+            if (!tables.has(name)) tables.set(name, await openMainsTable({ query }, cluster, name, open));
             return tables.get(name) ?? null;
           },
           async lockKeys(ids) {
@@ -104,12 +110,12 @@ export function createAddedRows({ panel, cluster }: Pick<Connections, 'panel' | 
           async reattachInvoices(subscriberId) {
             await query(REATTACH_SQL, [[subscriberId]]);
           },
-          async renewedExpiry(serviceId, expiresAtMs) {
+          async renewedExpiry(serviceId, expiresAtMs, atMs = panel.clock.nowMs()) {
             const [service] = await query<Validity>('SELECT expiry_value, expiry_unit FROM services WHERE id = $1', [
               serviceId,
             ]);
             if (service === undefined) return null;
-            const deps = { calendar: createBusinessCalendar(cluster), nowMs: () => panel.clock.nowMs() };
+            const deps = { calendar: createBusinessCalendar(cluster), nowMs: () => atMs };
             const at = await renewedExpiry(deps, service, expiresAtMs);
             return givenTimeSchema.safeParse(at).success ? at : null;
           },

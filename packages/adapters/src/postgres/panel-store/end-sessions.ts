@@ -12,27 +12,39 @@ export function sessionsFromAfter(ms: number): number {
   return (Math.floor(ms / SECOND_MS) + 1) * SECOND_MS;
 }
 
+interface Ending {
+  readonly nowMs: number;
+  readonly setsPassword: boolean;
+  /** The next value is also above this one. */
+  readonly aboveMs?: number;
+}
+
 /** Revokes the account's value, and returns the column with its next one. The caller has locked the account's row. */
 export async function endSessions(
   change: Changing,
   before: Credentials,
-  { nowMs, setsPassword }: { readonly nowMs: number; readonly setsPassword: boolean },
+  { nowMs, setsPassword, aboveMs = 0 }: Ending,
 ): Promise<{ sessions_valid_from: string }> {
-  let after = { ...before, sessionsFromMs: sessionsFromAfter(Math.max(nowMs, before.sessionsFromMs)) };
+  let after = { ...before, sessionsFromMs: sessionsFromAfter(Math.max(nowMs, before.sessionsFromMs, aboveMs)) };
   // Another server may have used and revoked this value, in changes that never arrived here.
   while (await isRevoked(change, after)) after = { ...after, sessionsFromMs: after.sessionsFromMs + SECOND_MS };
   // If this row has missed a change, its password may be a replaced one. A new value alone must not make that valid again.
   const staysOutdated = !setsPassword && (await isRevoked(change, before));
-  const expiresAt = new Date(nowMs + LONGEST_REVOCATION_MS);
-  await change
-    .insertInto('revoked_tokens')
-    .values({ jti: idOfCredentials(staysOutdated ? after : before), expires_at: expiresAt })
-    .onConflict((conflict) => conflict.column('jti').doNothing())
-    .execute();
+  await revokeCredentials(change, staysOutdated ? after : before, nowMs);
   return { sessions_valid_from: new Date(after.sessionsFromMs).toISOString() };
 }
 
-async function isRevoked(change: Changing, credentials: Credentials): Promise<boolean> {
-  const rows = change.selectFrom('revoked_tokens').select('jti').where('jti', '=', idOfCredentials(credentials));
-  return (await rows.execute()).length > 0;
+export async function revokeCredentials(change: Changing, credentials: Credentials, nowMs: number): Promise<void> {
+  await change
+    .insertInto('revoked_tokens')
+    .values({ jti: idOfCredentials(credentials), expires_at: new Date(nowMs + LONGEST_REVOCATION_MS) })
+    .onConflict((conflict) => conflict.column('jti').doNothing())
+    .execute();
+}
+
+export const isRevoked = (change: Changing, credentials: Credentials): Promise<boolean> =>
+  hasRevoked(change, idOfCredentials(credentials));
+
+export async function hasRevoked(change: Changing, id: string): Promise<boolean> {
+  return (await change.selectFrom('revoked_tokens').select('jti').where('jti', '=', id).execute()).length > 0;
 }

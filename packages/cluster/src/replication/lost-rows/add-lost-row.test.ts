@@ -73,6 +73,11 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     return {
       ...found,
       lock: (key) => Promise.resolve(stored[name]?.find(fits(key)) ?? null),
+      uniques: [],
+      checkRemoval: async () => undefined,
+      asCreated: async () => null,
+      renamedSince: async () => new Map(),
+      sameSecrets: async () => [],
       createdSince: () => Promise.resolve([]),
       check: () => Promise.resolve(),
       nextNumber: (counted) => Promise.resolve(`next ${counted}`),
@@ -81,7 +86,7 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
       remove: (key) => write('remove', key),
     };
   };
-  const adding: Adding = {
+  const adding: Omit<Adding, 'accounts'> = {
     table: (name) => Promise.resolve(tableOf(name)),
     added: (number) => Promise.resolve(added.get(number) ?? null),
     record: (row, deed) => Promise.resolve(void [added.set(row.number, row), deeds.push(deed)]),
@@ -99,11 +104,13 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
   const gate = { writesAllowed: true };
   const context = {
     roles: { view: () => gate },
+    nodeFile: { get: () => ({ membership: {} }) },
+    seal: { prove: (_: string, text: string) => text },
     clock: { nowMs: () => Date.parse(AT), timeout: () => new AbortController().signal },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
     lostRowFiles: { list: () => [{ id: 'list', tables: [], ...head }], rows: () => listed.map((row) => [row]) },
     addedRows: {
-      change: (_: string, work: (adding: Adding) => unknown) => work(adding),
+      change: (_: string, work: (own: typeof adding) => unknown) => work(adding),
       list: () => Readable.from([]),
       givenUp: () => Promise.resolve(new Set()),
     },
@@ -230,11 +237,12 @@ const third = { id: '7', name: 'lina' };
 const both = { is_changed_on_main: true };
 const withHash = (hash: string) => ({ ...anna, hash });
 test.each([
-  ['ROW_CHANGED', /changed this row too/, [rowOf('people', anna, other)], [third]],
-  ['ROW_CHANGED', /changed this row too/, [rowOf('people', anna, other, both)], [other]],
-  ['ROW_CHANGED', /changed this row too/, [rowOf('people', null, other)], [third]],
-  ['ROW_CHANGED', /changed this row too/, [rowOf('people', anna, null, { ...both, act: 'changed' })], [third]],
-  ['ROW_CHANGED', /no such row any more/, [rowOf('people', anna, other)], []],
+  ['ROW_CHANGED', /Changed differently/, [rowOf('people', anna, other)], [third]],
+  ['ROW_CHANGED', /Changed differently/, [rowOf('people', anna, other, both)], [other]],
+  ['ROW_CHANGED', /Deleted on the old main/, [rowOf('people', null, other)], [third]],
+  ['ROW_CHANGED', /Changed differently/, [rowOf('people', anna, null, { ...both, act: 'changed' })], [third]],
+  ['ROW_CHANGED', /deleted on main/, [rowOf('people', anna, other)], []],
+  ['ROW_CHANGED', /change it by hand/, [rowOf('people', { ...anna, created_at: 'later' }, other, both)], [other]],
   ['NOT_AVAILABLE', /Only a secret/, [rowOf('people', withHash('hidden:a'), withHash('hidden:b'))], [anna]],
   ['NOT_AVAILABLE', /created this row again/, [rowOf('people', null, other), rowOf('people', anna, other)], [other]],
   ['NOT_AVAILABLE', /has no key/, [rowOf('notes', { note: 'a' }, { note: 'b' })], []],

@@ -1,5 +1,11 @@
-/** Knows which payments and invoices on main stand for rows of a list. Two equal payments of the old main are two payments. */
-import type { AddedRow, LostRow, LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+/** Knows which rows of main stand for new rows of a list. Each stands for at most one: two equal payments of the old main stay two. */
+import {
+  UNIQUE_NAMES,
+  type AddedRow,
+  type LostRowList,
+  type NumberedRow,
+  type RowValues,
+} from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
 import { readAdded } from './added-elsewhere.ts';
 import { rowsOf } from './read-lost-rows.ts';
@@ -20,22 +26,31 @@ export function paymentOf(table: string, row: RowValues): { values: RowValues; t
   return { values: pick(row, [party, 'amount_minor']), timeColumn };
 }
 
+type Claimant = Pick<NumberedRow, 'table' | 'number'>;
+
 export interface ClaimedRows {
-  /** Reads the list once, if this table has payments. Call it before the transaction, whose locks must not wait for that. */
+  /** Reads the list once, if this table can have duplicates. Call it before the transaction, whose locks must not wait for that. */
   load(table: string): Promise<void>;
-  add(row: LostRow, added: AddedRow): void;
-  /** Returns the first of main's ids that stands for no row of the list. */
-  firstOther(table: string, ids: readonly string[]): string | undefined;
+  add(row: NumberedRow, added: AddedRow): void;
+  /** Keeps main's row for this one until the call ends, because an admin will be asked about the two. */
+  reserve(row: Claimant, id: string): void;
+  /** Returns the number of another row of the list for which main's row stands, or is kept. */
+  rivalOf(row: Claimant, id: string): number | undefined;
 }
 
+const mayHaveDuplicates = (table: string): boolean => TIME_COLUMNS.has(table) || UNIQUE_NAMES.has(table);
+
 export function createClaimedRows(context: ReplicationContext, list: LostRowList): ClaimedRows {
-  const own = new Set<string>();
+  const claims = new Map<string, number>();
   const loads = new Map<string, Promise<void>>();
-  const add: ClaimedRows['add'] = ({ table, act, old }, { new_key: newKey }) => {
-    if (act === 'created' && TIME_COLUMNS.has(table)) own.add(`${table} ${String((newKey ?? old)?.['id'])}`);
+  let earlier: ReturnType<typeof readAdded> | undefined;
+  const reserve: ClaimedRows['reserve'] = ({ table, number }, id) => void claims.set(`${table} ${id}`, number);
+  const add: ClaimedRows['add'] = (row, { new_key: newKey }) => {
+    if (row.act === 'created' && mayHaveDuplicates(row.table)) reserve(row, String((newKey ?? row.old)?.['id']));
   };
   const addEarlier = async (table: string): Promise<void> => {
-    const added = await readAdded(context, list);
+    const added = await (earlier ??= readAdded(context, list));
+    if (added.size === 0) return;
     for await (const rows of rowsOf(context, list, table)) {
       for (const row of rows) {
         const found = added.get(row.number);
@@ -45,10 +60,14 @@ export function createClaimedRows(context: ReplicationContext, list: LostRowList
   };
   return {
     add,
+    reserve,
     async load(table) {
-      if (TIME_COLUMNS.has(table) && !loads.has(table)) loads.set(table, addEarlier(table));
+      if (mayHaveDuplicates(table) && !loads.has(table)) loads.set(table, addEarlier(table));
       await loads.get(table);
     },
-    firstOther: (table, ids) => ids.find((id) => !own.has(`${table} ${id}`)),
+    rivalOf({ table, number }, id) {
+      const claimant = claims.get(`${table} ${id}`);
+      return claimant === number ? undefined : claimant;
+    },
   };
 }

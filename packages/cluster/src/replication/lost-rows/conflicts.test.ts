@@ -9,7 +9,7 @@ import { giveUpRows } from './give-up-rows.ts';
 import { asLostRow, createRowCounter } from './lost-row.ts';
 import { planMerge } from './plan-merge.ts';
 import { readAddedRows } from './read-added-rows.ts';
-import { readConflicts } from './read-conflicts.ts';
+import { readOptions } from './read-options.ts';
 import { requireList } from './read-lost-rows.ts';
 import { pick } from './row-values.ts';
 import { settleRepeats } from './settle-repeats.ts';
@@ -56,7 +56,7 @@ async function aSplit(rows: StoredRow[], mains: RowValues | null, head: Partial<
   world.tables['subscribers'] = mains === null ? [] : [{ ...ANNA, ...mains }];
   const id = main.receive(rows, { uses_journal: true, ...head });
   const number = rows.length - 1;
-  const conflicts = async () => (await readConflicts(context, id, { number })).conflicts;
+  const conflicts = async () => (await readOptions(context, id, { number })).conflicts;
   const add = (body: object = {}) => addLostRow(context, id, { number, with_new_key: false, ...body }, 'rania');
   return {
     ...{ ...main, id, conflicts, add },
@@ -81,7 +81,12 @@ test.each([
   expect(await split.addAll()).toMatchObject({ changed: { subscribers: 1 }, skipped: [] });
   expect(split.anna()).toMatchObject({ ...RENEWAL, note: 'moved', row_version: '10' });
   expect(split.world.audit).toEqual([
-    { by: 'rania', act: 'changed', row: 'subscribers 1', changes: { expires_at: [day(10), day(11)] } },
+    {
+      by: 'rania',
+      act: 'changed',
+      row: 'subscribers 1',
+      changes: { expires_at: [day(10), day(11)], done_on: 'Node 1' },
+    },
   ]);
 });
 
@@ -362,7 +367,7 @@ test.each([
   async (act, version, until, renews) => {
     const row = changed({ expires_at: day(12), note: 'a' }, { act, earlier: { expires_at: null, note: '' } });
     const { context, id } = await aSplit([row], { row_version: version, expires_at: day(until), note: 'b' });
-    const { conflicts } = await readConflicts(context, id, {
+    const { conflicts } = await readOptions(context, id, {
       number: 0,
       if_duplicate: act === 'created' ? 'already_there' : 'add',
     });

@@ -5,9 +5,13 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
-import { isRefusal, NO_CHANGE, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
+import { withMainsKeys } from './mains-keys.ts';
+import { NO_CHANGE, type RowResult } from './record-row.ts';
+import { isRefusal, Waiting } from './refusals.ts';
+import { isOpen, type RowTask } from './row-task.ts';
 import { findSubscriber } from './session-subscriber.ts';
 import { settleDuplicate, type Decision } from './suspect-duplicate.ts';
+import { withFreeValues } from './unique-values.ts';
 
 /** Throws as `addLostRow`. */
 export async function insertRow(task: RowTask, old: RowValues, decision: Decision): Promise<RowResult> {
@@ -29,13 +33,14 @@ export async function insertRow(task: RowTask, old: RowValues, decision: Decisio
   }
   const there = await settleDuplicate(task, values, decision);
   if (there !== null) return { ...there, written: values };
+  const free = await withFreeValues(task, values, null, decision);
   const newKey = other === null ? null : await countNewKey(table, decision.with_new_key);
   // Nobody can guess this text. It is too short for an encrypted value, so RADIUS does not try to decrypt it.
   const unknown = (): string => context.random.uuid().slice(-23);
   const placeholders = table.columns
     .filter(({ name }) => secrets.includes(name))
     .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
-  const written = { ...values, ...newKey };
+  const written = { ...free, ...newKey };
   await table.insert({ ...written, ...Object.fromEntries(placeholders), ...sealed });
   await countSessions(task, written);
   if (subscriber !== null) await task.adding.bindSession(written['radacctid'] ?? '', subscriber, true);
@@ -64,7 +69,7 @@ async function countNewKey(table: MainsTable, withNewKey: boolean): Promise<RowV
 
 /** An invoice outlives its subscriber, also one whom main has deleted since the fork. */
 async function withoutDeletedSubscriber(task: RowTask, values: RowValues): Promise<RowValues> {
-  const { context, list, adding, table, row } = task;
+  const { table, row } = task;
   if (row.table !== 'invoices' || row.earlier === undefined) return values;
   try {
     await table.check(pick(values, ['subscriber_id']));
@@ -73,9 +78,8 @@ async function withoutDeletedSubscriber(task: RowTask, values: RowValues): Promi
     if (!isRefusal(error)) throw error;
   }
   const listed = await task.find('subscribers', { id: row.old?.['subscriber_id'] ?? null });
-  const isOpen = listed !== undefined && (await adding.added(listed.number)) === null;
-  if (isOpen && !(await context.addedRows.givenUp(list.id)).has(listed.number)) {
-    throw new Fault(
+  if (listed !== undefined && (await isOpen(task, listed.number))) {
+    throw new Waiting(
       'NOT_AVAILABLE',
       say('Main has deleted the subscriber of this invoice. Decide about that subscriber first.'),
     );

@@ -1,22 +1,19 @@
 /** Repeats a journalled change or deletion on main, and keeps what main has changed itself (docs/safety.md#conflicts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
-import { countSessions, insertRow } from './insert-row.ts';
-import {
-  changedColumns,
-  CREATION_TIMES,
-  expiryMs,
-  planMerge,
-  type FieldConflict,
-  type MergePlan,
-  type Versions,
-} from './plan-merge.ts';
+import { withSameSecrets } from './equal-rows.ts';
+import { offerRenewals } from './further-renewals.ts';
+import { insertRow } from './insert-row.ts';
+import { withMainsKeys } from './mains-keys.ts';
+import { changedColumns, CREATION_TIMES, expiryMs, planMerge, type Versions } from './plan-merge.ts';
+import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { requireChoices } from './resolve-conflicts.ts';
-import { isHidden, pick, writableIn } from './row-values.ts';
-import { hideSecrets, NO_CHANGE, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
+import { hideSecrets, type RowTask } from './row-task.ts';
+import { pick, writableIn } from './row-values.ts';
 import { findSharedEdits } from './shared-edits.ts';
 import type { Decision } from './suspect-duplicate.ts';
+import { bookkeeping, updateRow } from './update-row.ts';
 
-const KEPT_MAINS: RowResult = { ...NO_CHANGE, had_conflict: true, act: 'resolved', changes: { kept: 'main' } };
+export const KEPT_MAINS: RowResult = { ...NO_CHANGE, had_conflict: true, act: 'resolved', changes: { kept: 'main' } };
 
 const writable = ({ table }: RowTask, row: RowValues = {}): RowValues => pick(row, writableIn(table, row));
 
@@ -24,7 +21,16 @@ const writable = ({ table }: RowTask, row: RowValues = {}): RowValues => pick(ro
 export async function mergeDeletion(task: RowTask, key: RowValues, decision: Decision): Promise<RowResult> {
   const main = await task.table.lock(key, hideSecrets(task));
   if (main === null) return NO_CHANGE;
-  const earlier = writable(task, task.row.earlier);
+  return removeRow(task, key, { earlier: writable(task, task.row.earlier), main }, decision);
+}
+
+/** Asks first if main's row is no longer as the old main had it. */
+export async function removeRow(
+  task: RowTask,
+  key: RowValues,
+  { earlier, main }: Omit<Versions, 'old'>,
+  decision: Decision,
+): Promise<RowResult> {
   const columns = changedColumns(earlier, main);
   const question = { earlier: pick(earlier, columns), old: null, main: pick(main, columns) };
   const [answer] = requireChoices(task, columns.length === 0 ? [] : [question], decision);
@@ -70,9 +76,9 @@ export async function mergeLaterChanges(
 }
 
 /** Main has deleted the row. */
-async function restore(task: RowTask, old: RowValues, decision: Decision): Promise<RowResult> {
+export async function restore(task: RowTask, old: RowValues, decision: Decision): Promise<RowResult> {
   const earlier = writable(task, task.row.earlier);
-  const columns = changedColumns(earlier, old);
+  const columns = task.row.earlier === undefined ? writableIn(task.table, old) : changedColumns(earlier, old);
   const [answer] = requireChoices(
     task,
     [{ earlier: pick(earlier, columns), old: pick(old, columns), main: null }],
@@ -88,33 +94,17 @@ async function restore(task: RowTask, old: RowValues, decision: Decision): Promi
   return { ...result, had_conflict: true, act: 'created', changes: { ...result.changes, kept: 'old' } };
 }
 
-async function merge(task: RowTask, key: RowValues, versions: Versions, decision: Decision): Promise<RowResult> {
-  const { table, row } = task;
-  const { old, main } = versions;
-  const { taken, conflicts } = await planRest(task, versions, decision);
-  const answers = requireChoices(
-    task,
-    await Promise.all(conflicts.map((each) => questionOf(task, versions, each))),
-    decision,
-  );
+async function merge(task: RowTask, key: RowValues, listed: Versions, decision: Decision): Promise<RowResult> {
+  const { earlier, old } = listed;
+  // Staff may have set one password on both servers.
+  const main = await withSameSecrets(task, key, pick(old, Object.keys(earlier)), listed.main);
+  const { taken, questions } = await planRest(task, { earlier, old, main }, decision);
+  const answers = requireChoices(task, questions, decision);
   const wanted = pick(old, taken);
   for (const answer of answers) Object.assign(wanted, answer[answer.choice]);
-  const names = changedColumns(wanted, main);
-  const missing = names.filter((name) => isHidden(table, wanted, name) && row.sealed?.[name] === undefined);
-  const written = names.filter((name) => !missing.includes(name));
-  const values = pick({ ...wanted, ...row.sealed }, written);
-  const update = written.length + answers.length === 0 ? {} : { ...values, ...bookkeeping(task, old, main) };
-  if (Object.keys(update).length > 0) await table.update(key, update);
-  await countSessions(task, values);
-  const changeOf = (name: string) =>
-    [
-      name,
-      isHidden(table, wanted, name) || isHidden(table, main, name) ? 'changed' : [main[name], wanted[name]],
-    ] as const;
+  const marks = bookkeeping(task, old, main);
   const result = {
-    ...NO_CHANGE,
-    missing_secrets: missing,
-    changes: Object.fromEntries(written.map(changeOf)),
+    ...(await updateRow(task, key, { wanted, main, marks, isResolved: answers.length > 0 }, decision)),
     written: old,
   };
   if (answers.length === 0) return result;
@@ -127,8 +117,12 @@ async function merge(task: RowTask, key: RowValues, versions: Versions, decision
   };
 }
 
-/** Leaves out what main has got in another way, so that one renewal does not pass for two. */
-async function planRest(task: RowTask, { earlier, old, main }: Versions, decision: Decision): Promise<MergePlan> {
+/**
+ * Leaves out what main has got in another way, so that one renewal does not pass for two. Each question has the values that each
+ * choice gives. A further renewal continues the later of the two versions.
+ */
+async function planRest(task: RowTask, versions: Versions, decision: Decision) {
+  const { earlier, old, main } = versions;
   const sharedEdits = await findSharedEdits(task, decision);
   const rest = pick(
     earlier,
@@ -138,31 +132,18 @@ async function planRest(task: RowTask, { earlier, old, main }: Versions, decisio
   // A sale that was repeated expires a little later, without any renewal.
   const isJustSold = task.row.act === 'created' && main['row_version'] === '0';
   const isMainBehind = expiryMs(main) < expiryMs(old) && (isJustSold || sharedEdits('expires_at') === 'some');
-  return { taken, conflicts: isMainBehind ? conflicts.map(({ columns }) => ({ columns })) : conflicts };
-}
-
-/** `old`, `main` and `renew` are the values that each choice gives. A further renewal continues the later of the two. */
-async function questionOf(
-  { adding }: RowTask,
-  { earlier, old, main }: Versions,
-  { columns, laterRenewal }: FieldConflict,
-) {
-  const sides = { earlier: pick({ ...old, ...earlier }, columns), old: pick(old, columns), main: pick(main, columns) };
-  const later = laterRenewal === undefined ? {} : sides[laterRenewal];
-  const renewsTo =
-    later['service_id'] == null ? null : await adding.renewedExpiry(later['service_id'], expiryMs(later));
-  return {
-    ...sides,
-    renew: { ...later, expires_at: renewsTo },
-    ...(renewsTo === null ? {} : { renews_to: renewsTo, renews: laterRenewal }),
-  };
-}
-
-/** A form that was opened on either server must not save over the result. */
-function bookkeeping({ context }: RowTask, old: RowValues, main: RowValues): RowValues {
-  const version = Math.max(Number(old['row_version']), Number(main['row_version'])) + 1;
-  return pick(
-    { row_version: String(version), updated_at: new Date(context.clock.nowMs()).toISOString() },
-    Object.keys(main),
-  );
+  const questions = [];
+  for (const { columns, laterRenewal: renews } of conflicts) {
+    const sides = {
+      earlier: pick({ ...old, ...earlier }, columns),
+      old: pick(old, columns),
+      main: pick(main, columns),
+    };
+    const areApart = !isJustSold && sharedEdits('expires_at') === 'none';
+    const offers =
+      renews === undefined || isMainBehind ? {} : await offerRenewals(task.adding, versions, renews, areApart);
+    const until = (at: string | undefined): RowValues => ({ ...sides[renews ?? 'main'], expires_at: at ?? null });
+    questions.push({ ...sides, ...offers, renew: until(offers.renews_to), renew_all: until(offers.renews_all_to) });
+  }
+  return { taken, questions };
 }

@@ -4,7 +4,8 @@ import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
 import { isLater, isSameSession, mergeSession } from './merge-session.ts';
 import { pick, requireWholeRow, writableIn } from './row-values.ts';
-import { NO_CHANGE, type RowResult, type RowTask } from './row-task.ts';
+import { NO_CHANGE, type RowResult } from './record-row.ts';
+import type { RowTask } from './row-task.ts';
 import { findSubscriber } from './session-subscriber.ts';
 
 type Merge = (task: RowTask, old: RowValues) => Promise<RowResult>;

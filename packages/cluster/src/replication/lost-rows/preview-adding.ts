@@ -13,11 +13,12 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
   let pendingKey: RowValues | null = null;
   const nothing = (): Promise<void> => Promise.resolve();
   return {
+    accounts: { ...adding.accounts, revoke: nothing, endSessions: nothing },
     lockKeys: (ids) => adding.lockKeys(ids),
     findMovedSession: (row) => adding.findMovedSession(row),
     findOrigins: (ids) => adding.findOrigins(ids),
-    renewedExpiry: (serviceId, expiresAtMs) =>
-      serviceId === PENDING ? Promise.resolve(null) : adding.renewedExpiry(serviceId, expiresAtMs),
+    renewedExpiry: (serviceId, ...times) =>
+      serviceId === PENDING ? Promise.resolve(null) : adding.renewedExpiry(serviceId, ...times),
     noteOrigins: nothing,
     reattachInvoices: nothing,
     storeKey: nothing,
@@ -41,7 +42,7 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
           );
         },
         update: (_, values) => table.check(withoutPending(values)),
-        remove: nothing,
+        remove: (key) => table.checkRemoval(key),
       };
     },
     added: async (number) => added.get(number) ?? (await adding.added(number)),

@@ -55,6 +55,7 @@ export async function readAddedRows(context: ReplicationContext, listId: string)
     added: [...added],
     counts: addedCounts,
     offers_changes: true,
+    offers_questions: true,
     given_up: givenUp.map(({ number }) => number),
     given_up_counts: countByTable(givenUp),
     open_changes: countChanges(open),
@@ -66,5 +67,14 @@ export async function readAddedRows(context: ReplicationContext, listId: string)
       .slice(-MAX_MANUAL_ROWS)
       .map(({ number }) => number)
       .reverse(),
+    staff: open
+      .filter(({ table }) => table === 'users')
+      .map(({ number }) => number)
+      .reverse(),
   };
+}
+
+/** Reads no row, so a page may ask every second. Faults: NOT_FOUND, and those of the database. */
+export async function readProgress(context: ReplicationContext, listId: string): Promise<ReplyOf<'addingProgress'>> {
+  return { settled: await context.addedRows.countSettled([requireList(context, listId).id]) };
 }

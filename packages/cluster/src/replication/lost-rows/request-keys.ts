@@ -1,7 +1,9 @@
 /** Compares the idempotency keys of a lost row with main's, and stores them with the row (docs/safety.md#duplicates). */
 import { forkTimeOf, type RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
-import { referringColumns, withMainsKeys, type RowResult, type RowTask } from './row-task.ts';
+import { referringColumns, withMainsKeys } from './mains-keys.ts';
+import type { RowResult } from './record-row.ts';
+import type { RowTask } from './row-task.ts';
 
 /** How long a key lasts. After that, a client may use it for a new request. */
 const LIFETIME_MS = 86_400_000;

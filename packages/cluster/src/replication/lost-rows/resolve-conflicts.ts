@@ -29,13 +29,11 @@ export function requireChoices<Asked extends Question>(
     new OpenConflicts(
       sentence,
       questions.map((question) => {
-        const { earlier, old, main, renews_to: renewsTo, renews } = question;
+        const { earlier, old, main, renews_to: renewsTo, renews, renewals, renews_all_to: renewsAllTo } = question;
         return {
-          id: idOf(question),
-          earlier,
-          old,
-          main,
+          ...{ id: idOf(question), earlier, old, main },
           ...(renewsTo === undefined ? {} : { renews_to: renewsTo, renews }),
+          ...(renewsAllTo === undefined ? {} : { renews_all_to: renewsAllTo, renewals }),
         };
       }),
     );
@@ -44,7 +42,8 @@ export function requireChoices<Asked extends Question>(
   return questions.map((question) => {
     const choice = keep?.[idOf(question)];
     if (choice === undefined) throw refuse(sayConflict(question));
-    if (choice === 'renew' && question.renews_to === undefined)
+    const offers = { old: true, main: true, renew: question.renews_to, renew_all: question.renews_all_to };
+    if (offers[choice] === undefined)
       throw new Fault('INVALID_REQUEST', say('This conflict offers no further renewal.'), { field: 'keep' });
     return { ...question, choice };
   });

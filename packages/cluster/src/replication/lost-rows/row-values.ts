@@ -38,6 +38,11 @@ export function pick(row: RowValues, names: readonly string[]): RowValues {
   return Object.fromEntries(Object.entries(row).filter(([name]) => names.includes(name)));
 }
 
+/** Returns a row without these columns. */
+export function omit(row: RowValues, names: readonly string[]): RowValues {
+  return Object.fromEntries(Object.entries(row).filter(([name]) => !names.includes(name)));
+}
+
 /** Returns the key of a row. null: the table has no key, or the list does not have all of its values. */
 export function keyOf(table: Table, row: RowValues | null): RowValues | null {
   const names = table.columns.filter((column) => column.is_key).map(({ name }) => name);

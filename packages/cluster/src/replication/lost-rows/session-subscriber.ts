@@ -1,6 +1,7 @@
 /** Finds out whom a listed session belongs to on main (docs/safety.md#merging-radius-rows). */
 import type { SessionSubscriber } from '@proxpanel/contracts/cluster/lost-rows';
-import { requireTable, withMainsKeys, type RowTask } from './row-task.ts';
+import { withMainsKeys } from './mains-keys.ts';
+import { requireTable, type RowTask } from './row-task.ts';
 
 /**
  * Returns null for another table, and if the list does not name the subscriber. Main then goes by the session's name.

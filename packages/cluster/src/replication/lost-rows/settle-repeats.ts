@@ -4,32 +4,24 @@
  */
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
-import { addedElsewhere, withAdded } from './added-elsewhere.ts';
+import { withAdded } from './added-elsewhere.ts';
 import { storedRowsOf, type ListedRow } from './read-lost-rows.ts';
 import { isMainsOwn, matchKeys } from './request-keys.ts';
-import {
-  alreadyThere,
-  BATCH_ROWS,
-  beginListTask,
-  isRefusal,
-  matchOrigins,
-  recordRow,
-  requireWrites,
-  type RowTask,
-} from './row-task.ts';
+import { alreadyThere, matchOrigins, recordRow } from './record-row.ts';
+import { isRefusal } from './refusals.ts';
+import { BATCH_ROWS, beginListTask, requireWrites, type RowTask } from './row-task.ts';
 
 /** @throws Fault READ_ONLY; the faults of the database and of the disk. The caller may repeat the call. */
 export async function settleRepeats(context: ReplicationContext, list: LostRowList): Promise<void> {
   const candidates = await findCandidates(context, list);
   if (candidates.length === 0) return;
-  const task = beginListTask(context, list);
-  const known = await addedElsewhere(context, list, task.find);
+  const task = await beginListTask(context, list);
   for (const { name } of list.tables) {
     const rows = candidates.filter(({ table }) => table === name);
     for (let start = 0; start < rows.length; start += BATCH_ROWS) {
       requireWrites(context);
       await context.addedRows.change(list.id, async (own) => {
-        const [adding, table] = [withAdded(own, known), await own.table(name)];
+        const [adding, table] = [withAdded(own, task.known), await own.table(name)];
         if (table === null) return;
         for (const row of rows.slice(start, start + BATCH_ROWS)) await settle({ ...task, adding, table, row });
       });

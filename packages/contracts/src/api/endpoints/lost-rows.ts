@@ -1,6 +1,7 @@
 /** Endpoints for the rows that only an old main had (docs/failover.md#rows-of-the-old-main). */
 import type { Endpoint } from '../endpoint.ts';
 import * as lostRows from '../../cluster/lost-rows.ts';
+import * as decisions from '../../cluster/row-decisions.ts';
 import { emptyBodySchema, okReplySchema } from '../../primitives.ts';
 import { bomSchema } from '../paging.ts';
 
@@ -37,15 +38,15 @@ export const lostRowEndpoints = {
     path: '/api/cluster/lost-rows/:id/added',
     summary: 'Add one of these rows to main. A second call changes nothing',
     body: lostRows.addLostRowBodySchema,
-    reply: lostRows.addedRowSchema,
+    reply: lostRows.addLostRowReplySchema,
   },
   rowConflicts: {
     ...onMain,
     method: 'GET',
     path: '/api/cluster/lost-rows/:id/conflicts',
-    summary: 'What both servers have changed in one of these rows: the earlier values, and both new ones',
-    query: lostRows.rowConflictsQuerySchema,
-    reply: lostRows.rowConflictsReplySchema,
+    summary: 'What both servers have changed in one of these rows, and the ways in which main can take it',
+    query: decisions.rowConflictsQuerySchema,
+    reply: decisions.rowConflictsReplySchema,
   },
   addAllRows: {
     ...onMain,
@@ -54,6 +55,28 @@ export const lostRowEndpoints = {
     summary: 'Add all new business rows to main, or preview that. No row is added twice',
     body: lostRows.addAllRowsBodySchema,
     reply: lostRows.addAllRowsReplySchema,
+  },
+  answerDuplicates: {
+    ...onMain,
+    method: 'POST',
+    path: '/api/cluster/lost-rows/:id/duplicates',
+    summary: 'Give one answer for many rows that main may have already. No row is added twice',
+    body: decisions.answerDuplicatesBodySchema,
+    reply: lostRows.addAllRowsReplySchema,
+  },
+  addingProgress: {
+    ...onMain,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/progress',
+    summary: 'How many of these rows are settled',
+    reply: decisions.addingProgressReplySchema,
+  },
+  openRows: {
+    ...onMain,
+    method: 'GET',
+    path: '/api/cluster/lost-rows/:id/open',
+    summary: 'Which of these rows main still lacks, by table, with their names and sums',
+    reply: decisions.openRowsReplySchema,
   },
   giveUpRows: {
     ...onMain,
