@@ -104,7 +104,7 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
   const gate = { writesAllowed: true };
   const context = {
     roles: { view: () => gate },
-    nodeFile: { get: () => ({ membership: {} }) },
+    nodeFile: { get: () => ({ membership: { is_active: true } }) },
     seal: { prove: (_: string, text: string) => text },
     clock: { nowMs: () => Date.parse(AT), timeout: () => new AbortController().signal },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
