@@ -194,7 +194,12 @@ test('a request that is repeated after its row was added gets main’s ids, and 
 test('missing rows stay in the headline through a closed checklist, the rejoin and a switchover', async () => {
   const { other: old, one: main } = pair;
   const panel = panelOf(pair, main);
-  const [id] = await linesOf(main, 'SELECT promotion_id FROM cluster_checklists ORDER BY opened_at DESC LIMIT 1');
+  const newest = `SELECT promotion_id FROM cluster_checklists WHERE takeover ->> 'to_name' = 'DC1 Primary'`;
+  const [id] = await waitFor(() => linesOf(main, newest), {
+    describe: 'the checklist',
+    until: (ids) => ids.length === 1,
+    deadlineMs: 60_000,
+  });
   const checklist = `/api/cluster/checklists/${String(id)}`;
   const { lines } = await panel.expectOk(panel.get<{ lines: { key: string }[] }>(checklist));
   await panel.expectOk(panel.patch(checklist, { keys: lines.map(({ key }) => key), state: 'waived', reason: 'Later' }));

@@ -142,13 +142,13 @@ test('failover.md#add-a-row-to-main: a change and a deletion arrive, unless main
   ]);
 });
 
-test('failover.md#add-a-row-to-main: a user arrives without a password, and a constraint has its sentence', async () => {
+test('failover.md#add-a-row-to-main: a user arrives with the password, unless the name is taken', async () => {
   await main.postgres.query(`
     INSERT INTO users (id, username, role, password_hash) OVERRIDING SYSTEM VALUE VALUES (900, 'twice', 'admin', '')`);
-  expectRefusal(await add('users', 'twice'), 'DUPLICATE', /same value \(users_username_key\)/);
-  expect((await oldPanel.expectOk(add('users', 'karim'))).missing_secrets).toEqual(['password_hash']);
-  const signIn = await main.panel().post('/api/auth/login', { username: 'karim', password: 'hidden' });
-  expectRefusal(signIn, 'BAD_CREDENTIALS', /wrong/);
+  expectRefusal(await add('users', 'twice'), 'DUPLICATE', /given this name/);
+  expect((await oldPanel.expectOk(add('users', 'karim'))).missing_secrets).toEqual([]);
+  const hashes = await main.postgres.query("SELECT password_hash FROM users WHERE username = 'karim'");
+  expect(hashes).toEqual([{ password_hash: 'a hash' }]);
 });
 
 test('Rejoin makes the script, which repairs the server; then the fence is gone and main’s promotions are its own', async () => {

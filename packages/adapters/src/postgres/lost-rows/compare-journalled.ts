@@ -24,6 +24,9 @@ export async function compareJournalled(
     const { act, earlier = {} } = row;
     const { values = null, changed_columns: changed = [] } = found[index] ?? {};
     const main = values === null ? null : namedValues(table, values, hide).row;
+    // A rule has no time of creation. So another service's rule may look the same, and this one would be left out of the list.
+    if (act === 'created' && table.name === 'bandwidth_rules')
+      return [row, { act, main: null, earlier, is_changed_on_main: main !== null }];
     if (act === 'created' || main === null)
       return [row, { act, main, earlier, is_changed_on_main: act !== 'created' || main !== null }];
     // No journal has a replaced secret. But main still has it, unless it has changed it or written the whole row anew.
