@@ -1,4 +1,5 @@
 /** Main may have given a row's name or address to another row (docs/failover.md#decisions). */
+import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import { MERGED_TABLES } from '@proxpanel/contracts/cluster/lost-row-kinds';
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { replacementSchemaOf } from '@proxpanel/contracts/cluster/replaceable-values';
@@ -7,7 +8,6 @@ import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { Waiting } from './refusals.ts';
 import { hideSecrets, isOpen, type RowTask } from './row-task.ts';
 import { pick } from './row-values.ts';
-import type { Answers } from './suspect-duplicate.ts';
 
 /** A unique key, of which an admin may change `column`, and main's row that has its values. */
 export interface Clash {
@@ -36,7 +36,7 @@ export async function withFreeValues(
   task: RowTask,
   values: RowValues,
   own: RowValues | null,
-  { instead = {} }: Answers,
+  { instead = {} }: Pick<BodyOf<'addLostRow'>, 'instead'>,
 ): Promise<RowValues> {
   const chosen = { ...values, ...pick(parseReplacements(task, instead), Object.keys(values)) };
   const clashes: Clash[] = [];
