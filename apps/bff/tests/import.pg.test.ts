@@ -15,6 +15,7 @@ import { paste } from './support/command-line.ts';
 import { importByApi, importByCommand, importByPipe, lastLine, sendImport } from './support/imports.ts';
 
 const password = 'a long first password';
+const IMPORTING = `SELECT FROM pg_locks WHERE relation = 'subscribers'::regclass`;
 let testbed: Testbed;
 let server: TestServer;
 let admin: PanelClient;
@@ -204,14 +205,15 @@ test("a reseller's count is written once for a batch of moved subscribers, and n
 
 test('a caller who goes away cancels the import, and no upload is kept', async () => {
   const reply = await sendImport(admin, manyRows('gone', 50_000));
-  expect(await temporaryFiles()).toHaveLength(1);
+  // The upload, and the rows that wait for the save.
+  await expect.poll(temporaryFiles).toHaveLength(2);
   await reply.body?.cancel();
   await waitFor(temporaryFiles, {
     describe: 'the upload to be closed',
     deadlineMs: 60_000,
     until: (open) => open.length === 0,
   });
-  await waitFor(() => server.postgres.query('SELECT FROM pg_stat_activity WHERE backend_xid IS NOT NULL'), {
+  await waitFor(() => server.postgres.query(IMPORTING), {
     describe: "the import's transaction to end",
     deadlineMs: 60_000,
     until: (open) => open.length === 0,

@@ -5,35 +5,40 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 
-/** For all open files together, because PostgreSQL may be on the same disk. */
+/** For all open files of one purpose together, because PostgreSQL may be on the same disk. */
 export const MAX_TEMP_BYTES = 200_000_000;
 const BLOCK_BYTES = 16;
 /** Decrypting a whole upload at once would hold up the event loop. */
 const PIECE_BYTES = 1_000_000;
 
-let usedBytes = 0;
+/** The rows of a running import must not lack room because of the uploads that wait behind it. */
+const usedBytes = { uploads: 0, rows: 0 };
+type Purpose = keyof typeof usedBytes;
 
 export class TempFile {
   readonly #key = randomBytes(32);
   readonly #handle: FileHandle;
+  readonly #purpose: Purpose;
   #size = 0;
 
-  private constructor(handle: FileHandle) {
+  private constructor(handle: FileHandle, purpose: Purpose) {
     this.#handle = handle;
+    this.#purpose = purpose;
+  }
+
+  /** Fault: NOT_AVAILABLE. */
+  static async empty(purpose: Purpose): Promise<TempFile> {
+    const path = join(tmpdir(), `proxpanel-${randomBytes(16).toString('hex')}`);
+    const file = new TempFile(await open(path, 'wx+', 0o600).catch(refuseUnwritable), purpose);
+    return file.#closeIfFails(() => unlink(path));
   }
 
   /** Faults: BUSY, NOT_AVAILABLE, and those of `chunks`. */
   static async from(chunks: AsyncIterable<Uint8Array>): Promise<TempFile> {
-    const path = join(tmpdir(), `proxpanel-${randomBytes(16).toString('hex')}`);
-    const file = new TempFile(await open(path, 'wx+', 0o600).catch(refuseUnwritable));
-    try {
-      await unlink(path);
-      for await (const chunk of chunks) await file.#append(chunk);
-      return file;
-    } catch (error) {
-      await file.close();
-      throw error;
-    }
+    const file = await TempFile.empty('uploads');
+    return file.#closeIfFails(async () => {
+      for await (const chunk of chunks) await file.append(chunk);
+    });
   }
 
   get size(): number {
@@ -53,19 +58,30 @@ export class TempFile {
   }
 
   async close(): Promise<void> {
-    usedBytes -= this.#size;
+    usedBytes[this.#purpose] -= this.#size;
     this.#size = 0;
     // The content is given up, so an error loses nothing.
     await this.#handle.close().catch(() => undefined);
   }
 
-  async #append(chunk: Uint8Array): Promise<void> {
-    if (usedBytes + chunk.length > MAX_TEMP_BYTES)
+  /** Faults: BUSY, NOT_AVAILABLE. */
+  async append(chunk: Uint8Array): Promise<void> {
+    if (usedBytes[this.#purpose] + chunk.length > MAX_TEMP_BYTES)
       throw new Fault('BUSY', 'Other imports are running. Try again when they have ended.');
     const encrypted = this.#applyKey(chunk, this.#size);
-    usedBytes += chunk.length;
+    usedBytes[this.#purpose] += chunk.length;
     this.#size += chunk.length;
     await this.#handle.appendFile(encrypted).catch(refuseUnwritable);
+  }
+
+  async #closeIfFails(work: () => Promise<void>): Promise<this> {
+    try {
+      await work();
+      return this;
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
   }
 
   /** Counter mode encrypts and decrypts alike, from any offset. */

@@ -38,9 +38,6 @@ export interface PlannedRow extends Omit<StoredSubscriber, 'id'> {
   readonly action: ImportAction;
 }
 
-/** Rows with the same `similar_key` probably mean one subscriber. */
-export type StagedRow = PlannedRow & { readonly similar_key: string };
-
 export interface Conflict {
   readonly row: number;
   /** `similar`: an added row's name is like `value`. */
@@ -54,8 +51,10 @@ export interface ImportTransaction {
   find(usernames: readonly string[]): Promise<readonly StoredSubscriber[]>;
   /** Returns the user names that are among these in lower case. `ownerId`: only those of this reseller. */
   findNames(lowerCase: readonly string[], ownerId: number | null): Promise<readonly string[]>;
-  /** Keeps rows for `save`, in the file's order. Locks and changes no subscriber. */
-  stage(rows: readonly StagedRow[]): Promise<readonly Conflict[]>;
+  /** Finds the rows whose fixed address a stored subscriber of another name has. */
+  findTakenAddresses(rows: readonly PlannedRow[]): Promise<readonly Conflict[]>;
+  /** Keeps rows for `save`, in the file's order. Locks and changes no subscriber. Faults: BUSY, NOT_AVAILABLE. */
+  stage(rows: readonly PlannedRow[]): Promise<void>;
   /** Faults: BUSY while another import saves; DUPLICATE or ROW_CHANGED if somebody was faster. */
   save(actor: string, onSaved: (rows: number) => void): Promise<void>;
 }

@@ -1,7 +1,8 @@
-/** Checks a batch of rows against the stored subscribers and the rows before it, and stages it. */
+/** Checks a batch of rows against the stored subscribers and the rows before it. */
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportError } from '@proxpanel/contracts/panel/subscriber-import';
 import type { Conflict, ImportTransaction, PlannedRow } from '../import-ports.ts';
+import type { FindRepeats } from './find-repeats.ts';
 import { suspicion } from './findings.ts';
 import { losesZeros, planRow, type PlanRules } from './plan-row.ts';
 import type { FileRow } from './read-row.ts';
@@ -17,6 +18,7 @@ export interface CheckedBatch {
 export async function checkBatch(
   transaction: ImportTransaction,
   rules: PlanRules,
+  findRepeats: FindRepeats,
   rows: readonly FileRow[],
 ): Promise<CheckedBatch> {
   const valid = rows.filter(({ errors }) => errors.every((error) => error.suspicious === true));
@@ -33,9 +35,7 @@ export async function checkBatch(
       errors.push(suspicion(row.row, 'password', say('This is the stored password without its leading zeros.')));
   }
   const twins = await findStoredTwins(transaction, planned, rules.ownerId);
-  const conflicts = await transaction.stage(
-    planned.map((row) => ({ ...row, similar_key: similarKeyOf(row.username) })),
-  );
+  const conflicts = [...planned.flatMap(findRepeats), ...(await transaction.findTakenAddresses(planned))];
   const rowsWithTwin = new Set(twins.map(({ row }) => row));
   const others = conflicts.filter(({ field, row }) => field !== 'similar' || !rowsWithTwin.has(row));
   errors.push(...[...twins, ...others].map(errorOfConflict));

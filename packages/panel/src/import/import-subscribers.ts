@@ -8,6 +8,7 @@ import { checkBatch, type CheckedBatch } from './check-batch.ts';
 import { requireClearMapping } from './columns.ts';
 import type { ReadBytes } from './encoding.ts';
 import type { FileParser } from './file-parser.ts';
+import { createRepeatFinder } from './find-repeats.ts';
 import { addErrors, addWarnings, type Findings } from './findings.ts';
 import { startParserThread } from './parser-thread.ts';
 import { AmbiguousFile } from './question.ts';
@@ -88,9 +89,12 @@ async function run(
   const rules = { seal, update: options.update, ownerId, expiries };
   const { total, warnings } = await parser.scan(catalog);
   report.warnings.push(...warnings);
+  const findRepeats = createRepeatFinder();
   return imports.transaction(async (transaction) => {
     for (let batch = await parser.nextBatch(); batch.length > 0; batch = await parser.nextBatch()) {
-      addToReport(report, catalog, await checkBatch(transaction, rules, batch), options.accept_suspicious === true);
+      const checked = await checkBatch(transaction, rules, findRepeats, batch);
+      addToReport(report, catalog, checked, options.accept_suspicious === true);
+      if (!options.dry_run && counts.invalid === 0) await transaction.stage(checked.planned);
       counts.rows += batch.length;
       onProgress({ type: 'progress', phase: 'checking', done: counts.rows, total });
     }

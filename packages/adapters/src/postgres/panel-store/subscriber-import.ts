@@ -1,21 +1,15 @@
 /**
- * Collects an import's rows in a temporary table, with sealed passwords, and then saves them. Each statement handles one
- * batch, so the usual time-out fits files of any size.
+ * Checks an import's rows against the stored subscribers, and saves them. Each statement handles one batch, so the usual time-out
+ * fits files of any size.
  */
 import { sql } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
-import type {
-  Conflict,
-  ImportCatalog,
-  ImportStore,
-  PlannedRow,
-  StagedRow,
-  StoredSubscriber,
-} from '@proxpanel/panel/import-ports';
+import type { Conflict, ImportCatalog, ImportStore, PlannedRow, StoredSubscriber } from '@proxpanel/panel/import-ports';
 import type { Owner } from '@proxpanel/panel/ports';
 import type { DatabasePool } from '../connections/pool.ts';
 import { faultsOfConstraints, withAuditRow, type Changing } from './audit.ts';
 import { createBusinessCalendar, readTimeZone } from './business-calendar.ts';
+import { StagedBatches, type Batch } from './staged-batches.ts';
 
 /** An advisory-lock key; it must be unique among our locks. */
 const IMPORT_LOCK = 7_220_020;
@@ -27,42 +21,25 @@ const STAGED_COLUMNS = sql.raw(VALUES.map((name) => `staged.${name}`).join(', ')
 // suspended command would keep its locks.
 const PREPARE = sql`
   SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off; SET LOCAL jit = off;
-  SET LOCAL idle_in_transaction_session_timeout = '60s';
-  CREATE TEMPORARY TABLE import_rows ON COMMIT DROP AS
-    SELECT 0 AS row, '' AS action, username AS similar_key, id, row_version, username, ${COLUMNS} FROM subscribers WITH NO DATA;
-  CREATE INDEX ON import_rows (row);
-  CREATE INDEX ON import_rows (username, row);
-  CREATE INDEX ON import_rows (similar_key, row);
-  CREATE INDEX ON import_rows (fixed_ip, row) WHERE fixed_ip IS NOT NULL`;
-
-interface Batch {
-  readonly first: number;
-  readonly last: number;
-  readonly added: number;
-  readonly updated: number;
-}
+  SET LOCAL idle_in_transaction_session_timeout = '60s'`;
 
 export function createImportStore(panel: DatabasePool): ImportStore {
   return {
     readCatalog: (owner) => panel.guard(() => readCatalog(panel, owner)),
-    transaction: (work) =>
-      withAuditRow(panel, async (db, audit) => {
+    async transaction(work) {
+      const staged = new StagedBatches();
+      return withAuditRow(panel, async (db, audit) => {
         await PREPARE.execute(db);
-        const batches: Batch[] = [];
         return work({
           find: (usernames) => find(db, usernames),
           findNames: (lowerCase, ownerId) => findNames(db, lowerCase, ownerId),
-          async stage(rows) {
-            const batch = batchOf(rows);
-            if (batch.added + batch.updated > 0) batches.push(batch);
-            await stage(db, rows);
-            return findConflicts(db, batch);
-          },
+          findTakenAddresses: (rows) => findTakenAddresses(db, rows),
+          stage: (rows) => staged.add(rows),
           async save(actor, onSaved) {
-            if (batches.length === 0) return;
+            if (staged.isEmpty) return;
             await lock(db);
             const changes = { added: 0, updated: 0 };
-            for (const batch of batches) {
+            for await (const batch of staged.read()) {
               await saveBatch(db, batch).catch(refuseTaken);
               changes.added += batch.added;
               changes.updated += batch.updated;
@@ -71,7 +48,8 @@ export function createImportStore(panel: DatabasePool): ImportStore {
             await audit({ actor, action: 'import', entity: 'subscriber', entityId: 'csv', changes });
           },
         });
-      }),
+      }).finally(() => staged.close());
+    },
   };
 }
 
@@ -104,35 +82,15 @@ async function findNames(db: Changing, lowerCase: readonly string[], ownerId: nu
   return rows.filter((row) => ownerId === null || row.reseller_id === ownerId).map(({ username }) => username);
 }
 
-function batchOf(rows: readonly PlannedRow[]): Batch {
-  const count = (wanted: PlannedRow['action']): number => rows.filter(({ action }) => action === wanted).length;
-  return { first: rows[0]?.row ?? 0, last: rows.at(-1)?.row ?? 0, added: count('added'), updated: count('updated') };
-}
-
-async function stage(db: Changing, rows: readonly StagedRow[]): Promise<void> {
-  const asText = (bytes: Buffer | null): string | null => (bytes === null ? null : `\\x${bytes.toString('hex')}`);
-  const json = JSON.stringify(rows.map((row) => ({ ...row, password_sealed: asText(row.password_sealed) })));
-  await sql`INSERT INTO import_rows SELECT * FROM json_populate_recordset(NULL::import_rows, ${json})`.execute(db);
-}
-
-/** The ORDER BY of each look-up fits only the index of its value. `min(row)` could walk along the index of the rows. */
-async function findConflicts(db: Changing, { first, last }: Batch): Promise<Conflict[]> {
+async function findTakenAddresses(db: Changing, rows: readonly PlannedRow[]): Promise<Conflict[]> {
+  const wanted = rows.flatMap(({ row, username, fixed_ip }) =>
+    fixed_ip === null ? [] : [{ row, username, fixed_ip }],
+  );
+  if (wanted.length === 0) return [];
   const query = sql<Conflict>`
-    WITH batch AS (SELECT row, action, username, similar_key, fixed_ip FROM import_rows WHERE row BETWEEN ${first} AND ${last})
-    SELECT batch.row, 'username' AS field, username AS value, same.row AS earlier
-      FROM batch, LATERAL (SELECT row FROM import_rows WHERE username >= batch.username ORDER BY username, row LIMIT 1) AS same
-     WHERE same.row < batch.row
-    UNION ALL
-    SELECT batch.row, 'similar', same.username, same.row
-      FROM batch, LATERAL (SELECT row, username FROM import_rows WHERE similar_key >= batch.similar_key ORDER BY similar_key, row LIMIT 1) AS same
-     WHERE batch.action = 'added' AND same.username <> batch.username
-    UNION ALL
-    SELECT batch.row, 'fixed_ip', host(fixed_ip), same.row
-      FROM batch, LATERAL (SELECT row FROM import_rows WHERE fixed_ip >= batch.fixed_ip ORDER BY fixed_ip, row LIMIT 1) AS same
-     WHERE same.row < batch.row
-    UNION ALL
-    SELECT row, 'fixed_ip', host(fixed_ip), NULL
-      FROM batch WHERE username <> (SELECT username FROM subscribers WHERE fixed_ip = batch.fixed_ip)`;
+    SELECT row, 'fixed_ip' AS field, host(fixed_ip) AS value, NULL AS earlier
+      FROM json_to_recordset(${JSON.stringify(wanted)}) AS wanted (row integer, username text, fixed_ip inet)
+     WHERE username <> (SELECT username FROM subscribers WHERE fixed_ip = wanted.fixed_ip)`;
   return (await query.execute(db)).rows;
 }
 
@@ -142,18 +100,17 @@ async function lock(db: Changing): Promise<void> {
   if (rows.length === 0) throw new Fault('BUSY', 'Another import is being saved. Try again when it has ended.');
 }
 
-async function saveBatch(db: Changing, { first, last, updated }: Batch): Promise<void> {
-  await sql`
-    INSERT INTO subscribers (username, ${COLUMNS})
-    SELECT username, ${COLUMNS} FROM import_rows WHERE row BETWEEN ${first} AND ${last} AND action = 'added' ORDER BY row`.execute(
-    db,
-  );
+async function saveBatch(db: Changing, { json, added, updated }: Batch): Promise<void> {
+  const staged = sql`json_populate_recordset(NULL::subscribers, ${json}) WITH ORDINALITY AS staged`;
+  if (added > 0) {
+    await sql`
+      INSERT INTO subscribers (username, ${COLUMNS})
+      SELECT username, ${COLUMNS} FROM ${staged} WHERE id IS NULL ORDER BY ordinality`.execute(db);
+  }
   if (updated === 0) return;
   const { numAffectedRows } = await sql`
     UPDATE subscribers SET (${COLUMNS}) = (${STAGED_COLUMNS}), row_version = staged.row_version + 1, updated_at = now()
-      FROM import_rows AS staged
-     WHERE row BETWEEN ${first} AND ${last} AND action = 'updated'
-       AND subscribers.id = staged.id AND subscribers.row_version = staged.row_version`.execute(db);
+      FROM ${staged} WHERE subscribers.id = staged.id AND subscribers.row_version = staged.row_version`.execute(db);
   if (Number(numAffectedRows) !== updated)
     throw new Fault(
       'ROW_CHANGED',
