@@ -47,6 +47,10 @@ test('a channel is added, changed and removed through the secondary', async () =
   expect(receiver.requests[0]?.body).toContain('renamed');
   await panel.expectOk(panel.delete(path));
   expect((await onMain.get(BASE)).body).toEqual({ channels: [], heartbeat: null });
+  expect((await panel.put(path, body)).body).toMatchObject({ code: 'NOT_FOUND' });
+  expect(await main.postgres.query('SELECT settings, secrets_sealed FROM notification_targets')).toEqual([
+    { settings: {}, secrets_sealed: '' },
+  ]);
 });
 
 test('the heartbeat URL is tested on saving, and each server shows its last call', async () => {

@@ -5,7 +5,13 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { differences, withAuditRow } from './audit.ts';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 
-const ALL_ROWS = "SELECT id, settings, secrets_sealed FROM notification_targets ORDER BY settings->>'name', id";
+/**
+ * A removed target keeps an emptied row. If both sides of a failover had deleted it, their lists of lost rows would be incomplete. An
+ * older panel skips such a row, because it has no kind and no URL.
+ */
+const ALL_ROWS = `
+  SELECT id, settings, secrets_sealed FROM notification_targets WHERE settings <> '{}' AND secrets_sealed <> ''
+   ORDER BY settings->>'name', id`;
 
 export function createTargetTable(panel: DatabasePool): TargetTable {
   return {
@@ -22,8 +28,9 @@ function changeTarget(panel: DatabasePool, id: string, actor: string, change: Ta
     const after = change(before, rows);
     const act = { actor, entity: 'notification_target', entityId: id };
     if (after === null) {
-      await sql`DELETE FROM notification_targets WHERE id = ${id}`.execute(db);
-      if (before !== undefined) await audit({ ...act, action: 'remove', changes: before.settings });
+      if (before === undefined) return;
+      await sql`UPDATE notification_targets SET settings = '{}', secrets_sealed = '' WHERE id = ${id}`.execute(db);
+      await audit({ ...act, action: 'remove', changes: before.settings });
       return;
     }
     await sql`INSERT INTO notification_targets (id, settings, secrets_sealed)
