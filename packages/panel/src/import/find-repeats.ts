@@ -26,6 +26,8 @@ export function createRepeatFinder(): FindRepeats {
 
 /** The largest file has four rows for each. */
 const BUCKETS = 2 ** 18;
+/** More than the largest file's rows with the longest names. */
+const MAX_BYTES = 2 ** 27;
 /** An entry has the offset of the next one in its bucket, its row, the length of its text, and the text. */
 const [NEXT, ROW, LENGTH, TEXT] = [0, 4, 8, 10];
 
@@ -35,6 +37,8 @@ class FirstRows {
   /** So that no file can be made to fill one bucket. */
   readonly #salt = randomBytes(16).toString('hex');
   readonly #buckets = new Uint32Array(BUCKETS);
+  /** It grows in place, and takes memory only where it is written. */
+  readonly #memory = new ArrayBuffer(0, { maxByteLength: MAX_BYTES });
   #entries = Buffer.alloc(0);
   /** The offset 0 ends a bucket. */
   #end = 1;
@@ -63,9 +67,8 @@ class FirstRows {
     const length = Buffer.byteLength(text);
     this.#end += TEXT + length;
     if (this.#end > this.#entries.length) {
-      const larger = Buffer.alloc(2 * this.#end);
-      this.#entries.copy(larger);
-      this.#entries = larger;
+      this.#memory.resize(Math.min(2 * this.#end, MAX_BYTES));
+      this.#entries = Buffer.from(this.#memory, 0, this.#memory.byteLength);
     }
     this.#entries.writeUInt32LE(next, at + NEXT);
     this.#entries.writeUInt32LE(row, at + ROW);

@@ -2,13 +2,9 @@
  * Keeps an import's rows in a temporary file between the check and the save. A temporary table would write to PostgreSQL's catalog,
  * and so make a list of lost rows incomplete (docs/safety.md#complete-lists).
  */
-import { promisify } from 'node:util';
-import { constants, deflateRaw, inflateRaw } from 'node:zlib';
+import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { PlannedRow } from '@proxpanel/panel/import-ports';
 import { TempFile } from '../../temp-file.ts';
-
-const deflate = promisify(deflateRaw);
-const inflate = promisify(inflateRaw);
 
 export interface Batch {
   /** An array of rows of `subscribers`. A new one has no id. */
@@ -29,7 +25,7 @@ export class StagedBatches {
   async add(planned: readonly PlannedRow[]): Promise<void> {
     const rows = planned.filter(({ action }) => action === 'added' || action === 'updated');
     if (rows.length === 0) return;
-    const bytes = await deflate(JSON.stringify(rows.map(asColumns)), { level: constants.Z_BEST_SPEED });
+    const bytes = deflateRawSync(JSON.stringify(rows.map(asColumns)), { level: constants.Z_BEST_SPEED });
     this.#file ??= await TempFile.empty('rows');
     const added = rows.filter(({ action }) => action === 'added').length;
     this.#batches.push({ added, updated: rows.length - added, offset: this.#file.size, length: bytes.length });
@@ -39,7 +35,7 @@ export class StagedBatches {
   async *read(): AsyncGenerator<Batch> {
     if (this.#file === undefined) return;
     for (const { offset, length, ...counts } of this.#batches)
-      yield { ...counts, json: (await inflate(await this.#file.read(offset, length))).toString() };
+      yield { ...counts, json: inflateRawSync(await this.#file.read(offset, length)).toString() };
   }
 
   async close(): Promise<void> {
