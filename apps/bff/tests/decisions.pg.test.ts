@@ -14,7 +14,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { linesOf, listAfterReturn, loseWrites } from './support/lost-writes.ts';
 import { expectRefusal } from './support/panel-status.ts';
 import { SECRET } from './support/second-factor.ts';
-import { meStatus, signIn, type SignedIn } from './support/sessions.ts';
+import { isInDatabase, meStatus, signIn, signOut, type SignedIn } from './support/sessions.ts';
 
 const FIRST = 'the first password';
 const EXPIRY = '2040-01-10T00:00:00.000Z';
@@ -110,8 +110,16 @@ async function work(server: TestServer, side: 'old' | 'main'): Promise<void> {
   await edit('regular', { password: 'the same on both' });
   await change('settings', { company_name: `Company of ${side}` });
   await setPassword('twice');
+  await create('subscribers', { username: 'undated', password: 'one', service_id: serviceId });
+  await create('people', { username: 'sam', role: 'admin', password: FIRST, own_password: server.adminPassword });
+  await own.expectOk(own.put('/api/cluster/notifications/heartbeat', { url: `http://127.0.0.1:9/${side}` }));
+  const kiosk = { username: 'repeated', display_name: 'Kiosk', password: FIRST };
+  const repeated = await own.expectOk(
+    own.post<{ id: number }>('/api/resellers', kiosk, { headers: { 'idempotency-key': 'one request' } }),
+  );
   await own.expectOk(own.patch(`/api/people/${side}-leaver`, { is_active: false, own_password: server.adminPassword }));
   if (side === 'main') {
+    await setPassword('reset');
     await create('people', { username: 'ali', role: 'viewer', password: FIRST, own_password: server.adminPassword });
     await own.expectOk(own.patch('/api/resellers/900', { password: 'password on main', row_version: 0 }));
     return;
@@ -121,6 +129,18 @@ async function work(server: TestServer, side: 'old' | 'main'): Promise<void> {
   await create('reseller-transactions', { reseller_id: shop, amount_minor: 500, note: '' });
   await edit('renewed', { expires_at: '2040-02-10T00:00:00.000Z' });
   await setPassword('once');
+  await edit('undated', { expires_at: '2040-06-10T00:00:00.000Z' });
+  await own.expectOk(
+    own.patch(`/api/resellers/${String(repeated.id)}`, { password: 'password on old', row_version: 0 }),
+  );
+  const reset = await server.panel().signIn('reset', FIRST);
+  await reset.expectOk(reset.post('/api/auth/end-other-sessions', {}));
+  sessions['signed out'] = await signIn(server, 'main-leaver', FIRST);
+  await signOut(server, sessions['signed out']);
+  const sam = await server.panel().signIn('sam', FIRST);
+  await sam.expectOk(
+    sam.post('/api/cluster/tokens', { name: 'of sam', scopes: ['cluster:read'], own_password: FIRST }),
+  );
   sessions['twice'] = await signIn(server, 'twice', 'password on old');
   const clerk = await server.panel().signIn('clerk', FIRST);
   const [invoice] = await linesOf(server, `SELECT id FROM invoices WHERE subscriber_name = 'plain'`);
@@ -137,7 +157,7 @@ beforeAll(async () => {
   pair = await makePair({ control: true, names: { main: 'a', secondary: 'b' } });
   const { one: old, onePanel: first } = pair;
   [main, panel] = [pair.other, panelOf(pair, pair.other)];
-  for (const username of ['once', 'twice', 'clerk', 'old-leaver', 'main-leaver']) {
+  for (const username of ['once', 'twice', 'reset', 'clerk', 'old-leaver', 'main-leaver']) {
     const person = { username, role: 'admin', password: FIRST, own_password: old.adminPassword };
     await first.expectOk(first.post('/api/people', person));
   }
@@ -173,15 +193,19 @@ test('giving up the rest would name the renewal of a new subscriber, and the mon
   const { tables } = await get<ReplyOf<'openRows'>>('open');
   const named = Object.fromEntries(tables.map((table) => [table.name, table]));
   expect(named).toMatchObject({
-    subscribers: { created: 6, changed: 1, renewed: 2 },
+    subscribers: { created: 7, changed: 1, renewed: 3 },
     invoices: { created: 6, amount_minor: 70, changed_later: 1 },
     reseller_transactions: { amount_minor: 1000, rows: [{ name: 'shop' }, { name: 'shop' }] },
   });
-  expect(named['subscribers']?.rows.slice(0, 2).map(({ name }) => name)).toEqual(['renewed', 'both']);
+  expect(named['subscribers']?.rows.slice(0, 3).map(({ name }) => name)).toEqual(['undated', 'renewed', 'both']);
   expect(named).not.toHaveProperty('revoked_tokens');
 });
 
 describe('staff', () => {
+  test('a sign-out reaches main without an admin', async () => {
+    await expect.poll(() => isInDatabase(main, sessions['signed out'] as SignedIn), { timeout: 45_000 }).toBe(true);
+  });
+
   test('a new password arrives, the old one ends, and other accounts stay as they are', async () => {
     const before = await signIn(main, 'once', FIRST);
     expect(await panel.expectOk(add('users', 'once'))).toMatchObject({ missing_secrets: [] });
@@ -230,6 +254,28 @@ describe('staff', () => {
     ]);
   });
 
+  test('and nor does a sign-out of all sessions', async () => {
+    expect((await optionsOf('users', 'reset')).add.conflicts).toEqual([]);
+    await panel.expectOk(add('users', 'reset'));
+    expect([await signsIn('reset', FIRST), await signsIn('reset', 'password on main')]).toEqual([
+      'BAD_CREDENTIALS',
+      'yes',
+    ]);
+  });
+
+  test('a reseller whose creation was repeated still gets the later password', async () => {
+    const { same } = await optionsOf('users', 'repeated');
+    await panel.expectOk(add('users', 'repeated', { if_duplicate: 'already_there', ...keeping(same, 'old') }));
+    expect(await signsIn('repeated', 'password on old')).toBe('yes');
+  });
+
+  test('a token waits for its owner, and follows to another name', async () => {
+    expectRefusal(await add('api_tokens', 'of sam'), 'NOT_AVAILABLE', 'Add that account first');
+    await panel.expectOk(add('users', 'sam', { instead: { username: 'sam-2' } }));
+    await panel.expectOk(add('api_tokens', 'of sam'));
+    expect(await linesOf(main, `SELECT owner FROM api_tokens WHERE name = 'of sam'`)).toEqual(['sam-2']);
+  });
+
   test('the last admin stays', async () => {
     const { number } = await rowOf('users', 'old-leaver');
     // With their passwords gone, the other admins cannot sign in again. Their sessions last.
@@ -272,6 +318,13 @@ test("the company's settings of both sides offer either version", async () => {
   expect(await linesOf(main, 'SELECT company_name, row_version FROM panel_settings')).toEqual(['Company of old 2']);
 });
 
+test('so do two heartbeat URLs that differ only in their secret part', async () => {
+  const { same } = await optionsOf('notification_targets', null);
+  await panel.expectOk(add('notification_targets', null, { if_duplicate: 'already_there', ...keeping(same, 'old') }));
+  const sql = 'SELECT secrets_sealed FROM notification_targets';
+  expect(await linesOf(main, sql)).toEqual(await linesOf(pair.one, sql));
+});
+
 describe('business rows', () => {
   async function confirm(table: string, names: string[]): Promise<AddAllResult> {
     const pairs = (await addAll()).duplicates?.filter((each) => each.table === table) ?? [];
@@ -283,13 +336,20 @@ describe('business rows', () => {
   test('only real conflicts are questions, and the rows that wait for them are none', async () => {
     const { questions, waiting, changed } = await addAll();
     expect(questions?.map(({ table }) => table)).toEqual(['nas_devices', 'subscribers']);
-    expect({ waiting, changed }).toEqual({ waiting: 12, changed: { subscribers: 1 } });
+    expect({ waiting, changed }).toEqual({ waiting: 13, changed: { subscribers: 1 } });
   });
 
   test('equal rows are confirmed together, and their later changes merge', async () => {
     await confirm('services', ['Fibre']);
     await confirm('bandwidth_rules', ['Night']);
-    const { questions } = await confirm('subscribers', ['plain', 'renewed', 'both', 'now-old', 'renamed-main']);
+    const { questions } = await confirm('subscribers', [
+      'plain',
+      'renewed',
+      'both',
+      'now-old',
+      'renamed-main',
+      'undated',
+    ]);
     expect(questions).toEqual([{ table: 'subscribers', number: (await rowOf('subscribers', 'both')).number }]);
     const { is_equal: isEqual, same } = await optionsOf('subscribers', 'both');
     expect([isEqual, same?.conflicts]).toMatchObject([
@@ -298,7 +358,14 @@ describe('business rows', () => {
     ]);
     await panel.expectOk(add('subscribers', 'both', { if_duplicate: 'already_there', ...keeping(same, 'renew_all') }));
     const expiries = `SELECT username, to_char(expires_at AT TIME ZONE 'UTC', 'MM') FROM subscribers WHERE service_id IS NOT NULL ORDER BY 1`;
-    expect(await linesOf(main, expiries)).toEqual(['both 05', 'now-main 01', 'now-old 01', 'plain 01', 'renewed 02']);
+    expect(await linesOf(main, expiries)).toEqual([
+      'both 05',
+      'now-main 01',
+      'now-old 01',
+      'plain 01',
+      'renewed 02',
+      'undated 06',
+    ]);
   });
 
   test('two people with one name and address stay two', async () => {

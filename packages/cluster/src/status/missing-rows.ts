@@ -7,6 +7,7 @@ import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import type { OpenListFacts } from '@proxpanel/failover/health/facts';
 import { totalOf } from '@proxpanel/failover/health/missing-rows';
 import type { Membership } from '../ports/node-file.ts';
+import { storeRevocations } from '../replication/lost-rows/account-history.ts';
 import { othersOf } from '../replication/lost-rows/added-elsewhere.ts';
 import { listOf } from '../replication/lost-rows/keep-lost-rows.ts';
 import { countOf } from '../replication/lost-rows/lost-row.ts';
@@ -97,7 +98,7 @@ async function updateCount(context: StatusContext, list: LostRowList, term: numb
   if (before !== undefined && (totalOf(before.missing) === 0 || bootMs(context) - before.countedMs < pauseMs)) return;
   const isDue =
     before === undefined || (before.hasKeys && bootMs(context) - before.searchedMs >= REPEATS_PAUSES * pauseMs);
-  if (isDue) await trySettleRepeats(context, list);
+  if (isDue) await trySettleRepeats(context, list, before === undefined);
   const searchedMs = isDue ? bootMs(context) : before.searchedMs;
   const settled = await context.addedRows.countSettled([list, ...othersOf(context, list)].map(({ id }) => id));
   const count = before?.settled === settled ? before : await countRows(context, list);
@@ -129,9 +130,10 @@ async function countRows(
 }
 
 /** The rows must be named also while main cannot write. */
-async function trySettleRepeats(context: StatusContext, list: LostRowList): Promise<void> {
+async function trySettleRepeats(context: StatusContext, list: LostRowList, isFirst: boolean): Promise<void> {
   if (!context.roles.view().writesAllowed) return;
   try {
+    if (isFirst) await storeRevocations(context, list);
     await settleRepeats(context, list);
   } catch (error) {
     if (!(error instanceof Fault)) throw error;

@@ -52,9 +52,11 @@ export function lookupsOf(
 /** Each encryption of one password gives other bytes. A secret that cannot be decrypted equals only itself. */
 function isSameSecret(open: OpenSealed, one: string | null = null, other: string | null = null): boolean {
   if (one === other) return true;
-  if (one?.startsWith('\\x') !== true || other?.startsWith('\\x') !== true) return false;
+  if (one === null || other === null) return false;
+  const bytesOf = (text: string): Buffer =>
+    text.startsWith('\\x') ? Buffer.from(text.slice(2), 'hex') : Buffer.from(text, 'base64');
   try {
-    return open(Buffer.from(one.slice(2), 'hex')) === open(Buffer.from(other.slice(2), 'hex'));
+    return open(bytesOf(one)) === open(bytesOf(other));
   } catch (error) {
     if (error instanceof Fault) return false;
     throw error;

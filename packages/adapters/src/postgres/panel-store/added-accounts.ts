@@ -31,7 +31,10 @@ export function accountsIn(db: Changing, now: () => number): StaffAccounts {
       }
       return ids;
     },
-    isOutdated: (version) => isRevoked(db, credentialsOf(version)),
+    async isOutdated(version, revocations) {
+      const id = idOfCredentials(credentialsOf(version));
+      return revocations.some(({ jti }) => jti === id) || hasRevoked(db, id);
+    },
     async revoke(rows) {
       const accounts = await db.selectFrom('users').select(CREDENTIALS).execute();
       const present = new Set(accounts.map((account) => idOfCredentials(credentialsOf(account))));

@@ -2,11 +2,10 @@
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
 import type { AddAllResult } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
-import { bringRevocations } from './add-account.ts';
 import { addBatch, emptyResult } from './add-batch.ts';
 import { requireList } from './read-lost-rows.ts';
 import { batchesOf } from './row-batches.ts';
-import { beginListTask, requireWrites } from './row-task.ts';
+import { beginListTask } from './row-task.ts';
 
 /** A secondary that forwards the call waits 30 s. */
 const LIMIT_MS = 15_000;
@@ -30,10 +29,6 @@ export async function addAllRows(
     ...emptyResult(withChanges),
     ...(withQuestions ? { questions: [], duplicates: [], waiting: 0 } : {}),
   };
-  if (withQuestions && !preview && after === 0) {
-    requireWrites(context);
-    await context.addedRows.change(list.id, ({ accounts }) => bringRevocations(task, accounts));
-  }
   const first = preview ? 0 : after;
   let place = -1;
   for (const batch of batchesOf(context, list, withChanges)) {

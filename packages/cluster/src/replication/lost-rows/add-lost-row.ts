@@ -4,7 +4,8 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { BUSINESS_TABLES, type AddedRow, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ReplicationContext } from '../context.ts';
-import { addAccount } from './add-account.ts';
+import { readAccountHistory } from './account-history.ts';
+import { addAccount, withMainsOwner } from './add-account.ts';
 import { withAdded } from './added-elsewhere.ts';
 import { insertRow } from './insert-row.ts';
 import { mergeChange, mergeDeletion, mergeLaterChanges } from './merge-change.ts';
@@ -54,6 +55,7 @@ export async function withListedRow<Result>(
   }
   const task = await beginListTask(context, list);
   await task.claimed.load(row.table);
+  if (row.table === 'users') await readAccountHistory(context, list);
   return context.addedRows.change(list.id, async (own) => {
     const adding = withAdded(own, task.known);
     return step({ ...task, adding, row, table: await requireTable(adding, row.table) });
@@ -69,7 +71,9 @@ export async function addRow(task: RowTask, given: Answers, actor: string): Prom
   const result =
     keys.verdict === 'repeated'
       ? alreadyThere(task, keys.mainsId)
-      : await (task.row.table === 'users' ? addAccount(task, actor, write) : write(task));
+      : await (task.row.table === 'users'
+          ? addAccount(task, actor, write)
+          : write({ ...task, row: await withMainsOwner(task) }));
   await storeKeys(task, keys, result);
   return recordRow(task, result, actor);
 }
@@ -99,8 +103,8 @@ async function apply(task: RowTask, decision: Decision, mainsId: string | null):
 
 /** Main has a row of its own for this new one. A business row keeps main's values. Of an account, the admin picks one version. */
 async function joinRows(task: RowTask, old: RowValues, there: RowResult, decision: Decision): Promise<RowResult> {
-  if (BUSINESS_TABLES.includes(task.row.table) || decision.keys.mainsId !== null)
-    return mergeLaterChanges(task, old, there, decision);
+  const isRepeated = decision.keys.mainsId !== null && (old['row_version'] ?? '0') === '0';
+  if (BUSINESS_TABLES.includes(task.row.table) || isRepeated) return mergeLaterChanges(task, old, there, decision);
   const key = there.new_key ?? pick(old, ['id']);
   const main = await task.table.lock(key, hideSecrets(task));
   const picked = main === null ? there : await pickVersion(task, key, main, decision);

@@ -17,7 +17,7 @@ async function aSplit(rows: StoredRow[], tables: Record<string, RowValues[]>) {
   onTestFinished(() => main[Symbol.asyncDispose]());
   const { context, world } = main;
   Object.assign(context, { seal: { prove: (_: string, text: string) => hash('sha256', text) } });
-  world.moreColumns['subscribers'] = ['note', 'fixed_ip', 'password_sealed'];
+  world.moreColumns['subscribers'] = ['note', 'fixed_ip', 'password_sealed', 'expires_at', 'updated_at'];
   world.moreColumns['users'] = ['role', 'is_active', 'password_hash', 'second_factor', 'sessions_valid_from'];
   Object.assign(world.tables, tables);
   const id = main.receive(rows, { uses_journal: true });
@@ -38,6 +38,8 @@ const ANNA = {
   row_version: '0',
   note: '',
   fixed_ip: null,
+  expires_at: null,
+  updated_at: 'then',
   password_sealed: 'hidden:a',
 };
 const MAINS_ANNA = { ...ANNA, id: '5', created_at: 'main', password_sealed: 'hidden:b' };
@@ -133,6 +135,32 @@ test('a changed row whose new name is taken gets another one, and is never the s
   expect(split.world.tables['subscribers']?.[0]).toMatchObject({ id: '1', username: 'anna-3' });
 });
 
+test('without the journal, two renewals to one date are not taken for one', async () => {
+  const renewed = { ...ANNA, expires_at: 'February', updated_at: 'on main' };
+  const row = created(
+    'subscribers',
+    { ...renewed, updated_at: 'on old' },
+    { act: 'changed', main: renewed, is_changed_on_main: true },
+  );
+  const split = await aSplit([row], { subscribers: [renewed] });
+  expect(await split.addAll()).toMatchObject({ changed: {}, questions: [{ number: 0 }] });
+});
+
+test('a key does not make one invoice of main stand for a second row', async () => {
+  const invoice = (id: string) => ({ id, subscriber_id: '1', subscriber_name: 'anna', amount_minor: '5' });
+  const key = (id: number) => ({
+    id: 'k',
+    fingerprint: 'f',
+    reply: JSON.stringify({ id }),
+    expires_at: `204${String(id)}-01-01T00:00:00.000Z`,
+  });
+  const rows = [created('invoices', invoice('1')), created('invoices', invoice('2'), { requests: [key(2), null] })];
+  const split = await aSplit(rows, { invoices: [invoice('9')] });
+  split.world.keys.set('k', key(9));
+  await split.add(1, { if_duplicate: 'already_there' });
+  expect(await split.options(0)).toMatchObject({ same: null, add: { obstacle: null } });
+});
+
 describe('a staff account', () => {
   const account = (username: string): RowValues => ({
     ...{ id: '3', username, role: 'admin', is_active: 'true' },
@@ -156,6 +184,15 @@ describe('a staff account', () => {
     expect(split.world.endedSessions).toEqual([]);
     expect(await split.add(0)).toMatchObject({ missing_secrets: ['password_hash'] });
     expect(split.world.endedSessions).toEqual([`3 ${password}`]);
+  });
+
+  test('that both sides have created does not lock its own admin out', async () => {
+    const split = await aSplit([created('users', { ...account('rania'), id: '8', password_hash: 'hidden:b' })], {
+      users: [account('rania')],
+    });
+    const [conflict] = (await split.options(0))?.same?.conflicts ?? [];
+    await split.add(0, { if_duplicate: 'already_there', keep: { [conflict?.id ?? '']: 'old' } });
+    expect(split.world.endedSessions).toEqual(['3 kept']);
   });
 
   test('whose password plain SQL has changed on main since the list needs a choice', async () => {
@@ -192,6 +229,7 @@ describe('two renewals', () => {
 
   test.each<[string, number, RowValues, boolean, number | undefined]>([
     ['once on the other side', 60, version(90), true, undefined],
+    ['once and a day', 60, version(91), true, undefined],
     ['twice', 60, version(120), true, 210],
     ['twice, after the expiry', 10, version(109), true, 210],
     ['twice, with another service', 60, version(120, '2'), true, undefined],

@@ -1,10 +1,13 @@
 /** Finds main's row for one that staff may have entered on both servers (docs/safety.md#duplicates). */
 import { UNIQUE_NAMES, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { withMainsKeys } from './mains-keys.ts';
-import { changedColumns, CREATION_TIMES } from './plan-merge.ts';
+import { changedColumns, CREATION_TIMES, expiryMs } from './plan-merge.ts';
 import { hideSecrets, type RowTask } from './row-task.ts';
 import { keyOf, omit, pick, writableIn } from './row-values.ts';
 import { mayBeFreed } from './unique-values.ts';
+
+/** An import counts a period from its beginning, and saves its rows later. */
+const MAX_SALE_MS = 15 * 60_000;
 
 /**
  * Returns main's row with the name of this new row, unless it stands for another row or has another role.
@@ -42,12 +45,34 @@ export async function findEqualRow(task: RowTask, values: RowValues): Promise<Ro
     const id = mains?.['id'];
     if (mains === null || id == null || claimed.rivalOf(row, id) !== undefined) continue;
     const mainsFirst = row.earlier === undefined ? mains : await table.asCreated(id, list.fork_lsn);
-    if (mainsFirst === null || differingValues(first, mainsFirst).length > 0) continue;
+    if (mainsFirst === null || differingValues(await withSameSale(task, first, mainsFirst), mainsFirst).length > 0)
+      continue;
     const old = row.old ?? {};
     const compared = await withSameSecrets(task, { id }, old, mains);
     if (secrets.every((name) => compared[name] === old[name]) && !(await mayBeFreed(task, mains))) return mains;
   }
   return null;
+}
+
+/**
+ * A sale or an import without a date expires one period after it was made, which is another time on each server. Returns `first`
+ * with main's expiry if that is the only reason why the two differ. Both rows are as they were created.
+ */
+export async function withSameSale({ adding }: RowTask, first: RowValues, mainsFirst: RowValues): Promise<RowValues> {
+  const service = first['service_id'];
+  if (service == null || service !== mainsFirst['service_id'] || first['expires_at'] === mainsFirst['expires_at'])
+    return first;
+  const createdMs = (row: RowValues): number => Date.parse(row['created_at'] ?? '');
+  const isNear = (oneMs: number, otherMs: number): boolean => Math.abs(oneMs - otherMs) <= MAX_SALE_MS;
+  const hasOnePeriod = async (row: RowValues): Promise<boolean> =>
+    isNear(expiryMs(row), Date.parse((await adding.renewedExpiry(service, createdMs(row), createdMs(row))) ?? ''));
+  // Only months of different lengths need the calendar.
+  const isSame =
+    isNear(expiryMs(first) - createdMs(first), expiryMs(mainsFirst) - createdMs(mainsFirst)) ||
+    (!Number.isNaN(createdMs(first) + createdMs(mainsFirst)) &&
+      (await hasOnePeriod(first)) &&
+      (await hasOnePeriod(mainsFirst)));
+  return isSame ? { ...first, ...pick(mainsFirst, ['expires_at']) } : first;
 }
 
 async function findRenamed(task: RowTask, column: string, name: string): Promise<RowValues | null> {

@@ -28,14 +28,14 @@ export async function offerRenewals(
   return renewals < 2 || all === null ? offers : { ...offers, renewals, renews_all_to: all };
 }
 
-/** Counts periods rather than edits, because one edit may add several, or correct a date. 0: there are too many. */
+/** Counts periods rather than edits, because one edit may add several, or correct a date. Rounds to the nearest. 0: there are too many. */
 async function countRenewals(adding: Adding, service: string, before: RowValues, version: RowValues): Promise<number> {
   // The renewal of a subscriber who has expired begins when it is made.
   let atMs = Math.max(expiryMs(before) || 0, Date.parse(version['updated_at'] ?? '') || 0);
   for (let count = 0; count <= MAX_RENEWALS; count += 1) {
-    if (atMs >= expiryMs(version)) return count;
     const next = await adding.renewedExpiry(service, atMs, atMs);
     if (next === null) break;
+    if (expiryMs(version) < (atMs + Date.parse(next)) / 2) return count;
     atMs = Date.parse(next);
   }
   return 0;

@@ -6,6 +6,7 @@ import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
 import { withMainsKeys } from './mains-keys.ts';
+import { CREATION_TIMES } from './plan-merge.ts';
 import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { isRefusal, Waiting } from './refusals.ts';
 import { isOpen, type RowTask } from './row-task.ts';
@@ -26,7 +27,7 @@ export async function insertRow(task: RowTask, old: RowValues, decision: Decisio
   const sealed = pick(task.row.sealed ?? {}, secrets);
   const missing = secrets.filter((name) => !Object.hasOwn(sealed, name));
   // For example, somebody has run the SQL file, which has no passwords.
-  if (key !== null && other !== null && differing(table, values, other).length === 0) {
+  if (key !== null && other !== null && (await isSameRow(task, key, values, other))) {
     const unset = Object.keys(sealed).filter((name) => other[name] === null);
     if (unset.length > 0) await table.update(key, pick(sealed, unset));
     return { ...NO_CHANGE, missing_secrets: missing, written: values };
@@ -47,6 +48,19 @@ export async function insertRow(task: RowTask, old: RowValues, decision: Decisio
   const ids = row.table === 'invoices' && newKey !== null ? [values['id'], newKey['id']] : null;
   const changes = ids === null ? written : { ...written, number: ids.map((id) => invoiceNumberOf(id ?? '')) };
   return { new_key: newKey, missing_secrets: missing, changes, written };
+}
+
+/** Without a time of creation, equal values do not show that main's other secret is only a newer one. */
+async function isSameRow(
+  { table, row }: RowTask,
+  key: RowValues,
+  values: RowValues,
+  main: RowValues,
+): Promise<boolean> {
+  if (differing(table, values, main).length > 0) return false;
+  if (CREATION_TIMES.some((name) => values[name] != null)) return true;
+  const set = Object.keys(row.sealed ?? {}).filter((name) => main[name] != null);
+  return set.length === 0 || (await table.sameSecrets(key, pick(row.sealed ?? {}, set))).length === set.length;
 }
 
 /** Main has stored the sessions of a name that it did not know, and counted them for nobody. */

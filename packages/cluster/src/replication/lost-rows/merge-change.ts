@@ -1,6 +1,6 @@
 /** Repeats a journalled change or deletion on main, and keeps what main has changed itself (docs/safety.md#conflicts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
-import { withSameSecrets } from './equal-rows.ts';
+import { withSameSale, withSameSecrets } from './equal-rows.ts';
 import { offerRenewals } from './further-renewals.ts';
 import { insertRow } from './insert-row.ts';
 import { withMainsKeys } from './mains-keys.ts';
@@ -8,7 +8,7 @@ import { changedColumns, CREATION_TIMES, expiryMs, planMerge, type Versions } fr
 import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { requireChoices } from './resolve-conflicts.ts';
 import { hideSecrets, type RowTask } from './row-task.ts';
-import { pick, writableIn } from './row-values.ts';
+import { omit, pick, writableIn } from './row-values.ts';
 import { findSharedEdits } from './shared-edits.ts';
 import type { Decision } from './suspect-duplicate.ts';
 import { bookkeeping, updateRow } from './update-row.ts';
@@ -64,14 +64,15 @@ export async function mergeLaterChanges(
   const key = there.new_key ?? pick(listed, ['id']);
   const main = await task.table.lock(key, hideSecrets(task));
   if (main === null) return { ...(await restore(task, { ...listed, ...key }, decision)), new_key: there.new_key };
+  const written = await withMainsKeys(task, writable(task, listed), Object.keys(listed));
   const earlier = await withMainsKeys(task, first, Object.keys(first));
+  const mainsFirst =
+    task.row.table === 'subscribers' ? await task.table.asCreated(key['id'] ?? '', task.list.fork_lsn) : null;
+  const sold = pick(await withSameSale(task, { ...written, ...earlier }, mainsFirst ?? {}), ['expires_at']);
   // The two rows were created apart, so these differ without a change.
-  const own = pick(
-    main,
-    ['id', ...CREATION_TIMES].filter((name) => !Object.hasOwn(first, name)),
-  );
-  const old = { ...(await withMainsKeys(task, writable(task, listed), Object.keys(listed))), ...own };
-  const result = await merge(task, key, { earlier, old, main }, decision);
+  const own = omit({ ...pick(main, ['id', ...CREATION_TIMES]), ...sold }, Object.keys(first));
+  const versions = { earlier: { ...earlier, ...pick(sold, Object.keys(first)) }, old: { ...written, ...own }, main };
+  const result = await merge(task, key, versions, decision);
   return Object.keys(result.changes).length === 0 ? there : { act: 'changed', ...result, new_key: there.new_key };
 }
 

@@ -74,8 +74,11 @@ export async function pickVersion(
   const names = writableIn(table, row.old ?? {});
   const old = await withMainsKeys(task, pick(row.old ?? {}, names), names);
   const main = await withSameSecrets(task, key, old, locked);
-  const columns = differingValues(old, main);
-  if (columns.every((name) => OWN_TIMES.includes(name))) return NO_CHANGE;
+  const different = differingValues(old, main);
+  // Two renewals give the same date, although the subscriber has paid twice.
+  if (row.table === 'subscribers' && different.length === 0) throw changeByHand();
+  if (different.every((name) => OWN_TIMES.includes(name))) return NO_CHANGE;
+  const columns = row.table === 'subscribers' ? [...different, 'expires_at'] : different;
   const earlier = row.act === 'created' || row.is_changed_on_main ? {} : pick(row.main ?? {}, columns);
   const wanted = pick(old, columns);
   const [answer] = requireChoices(task, [{ earlier, old: wanted, main: pick(main, columns) }], decision);

@@ -66,8 +66,8 @@ export async function settleDuplicate(
   }
   if (seenId !== undefined && twin?.id !== seenId)
     throw new Fault('ROW_CHANGED', say('Main’s row no longer fits this one. Compare the two once more.'));
-  const mainsId =
-    twin?.id ?? keys.mainsId ?? (values === null ? null : (await findNamesake(task, values))?.['id']) ?? null;
+  const byKey = task.claimed.rivalOf(task.row, keys.mainsId ?? '') === undefined ? keys.mainsId : null;
+  const mainsId = twin?.id ?? byKey ?? (values === null ? null : (await findNamesake(task, values))?.['id']) ?? null;
   // The dependants of a new row need main's id.
   if (values === null ? keys.verdict !== 'none' : mainsId !== null) return alreadyThere(task, mainsId);
   throw new Fault('NOT_AVAILABLE', say('No row of main is known to be this one. Add it, or give it up.'));
