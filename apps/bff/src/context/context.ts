@@ -302,7 +302,7 @@ function createRoutes(
   registerChecklistRoutes(register, cluster, status);
   registerClusterScriptRoutes(register, cluster, status);
   registerClusterServerRoutes(register, cluster, status);
-  registerLostRowRoutes(register, cluster);
+  registerLostRowRoutes(register, cluster, panel);
   registerRetentionRoutes(register, outside.retention);
   registerRoleChangeRoutes(register, cluster, status);
   registerSwitchoverRoutes(register, cluster, status, forwardCall);

@@ -30,7 +30,11 @@ const columns = ['at', 'by', 'table', 'act', 'old', 'main', 'is_changed_on_main'
 /** In a comparison, the other server is not main. */
 const comparedColumns = ['at', 'by', 'table', 'act', 'own', 'other', 'is_changed_on_both'] as const;
 
-export function registerLostRowRoutes(register: Register, context: ClusterContext): void {
+export function registerLostRowRoutes(
+  register: Register,
+  context: ClusterContext,
+  { accounts, revocations }: Record<'accounts' | 'revocations', { refresh(): Promise<unknown> }>,
+): void {
   register('takeLostRows', (call) => memberAnswers.takeLostRows(context, call));
   register('takeComparedRows', (call) => memberAnswers.takeComparedRows(context, call));
   register('mergeLostRows', (call) => memberAnswers.mergeLostRows(context, call));
@@ -48,7 +52,12 @@ export function registerLostRowRoutes(register: Register, context: ClusterContex
     return { ok: true as const };
   });
   register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
-  register('addLostRow', ({ params, body, user }) => addLostRow(context, params.id, body, user.username));
+  register('addLostRow', async ({ params, body, user }) => {
+    const added = await addLostRow(context, params.id, body, user.username);
+    // The row may be an account, whose former password and sessions must end with this reply.
+    await Promise.all([accounts.refresh(), revocations.refresh()]);
+    return added;
+  });
   register('rowConflicts', ({ params, query }) => readOptions(context, params.id, query));
   register('addAllRows', ({ params, body, user }) => addAllRows(context, params.id, body, user.username));
   register('answerDuplicates', ({ params, body, user }) => answerDuplicates(context, params.id, body, user.username));
