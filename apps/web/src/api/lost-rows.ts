@@ -1,17 +1,9 @@
 /** Rows that only an old main had. They are read only when a page shows them. */
 import { t } from '@lingui/core/macro';
-import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import type { GoBackGap } from '@proxpanel/contracts/cluster/go-back';
-import type { AddAllResult, AddedRows, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { countMissingRows, isMissed, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
-import {
-  queryOptions,
-  useMutation,
-  useMutationState,
-  useQuery,
-  useQueryClient,
-  type QueryClient,
-} from '@tanstack/react-query';
+import type { AddedRows, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
+import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
+import { queryOptions, useQuery, type QueryClient } from '@tanstack/react-query';
 import { addressOf, call, ON_MAIN_MS } from './client.ts';
 import { sentenceOf } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
@@ -51,7 +43,7 @@ export function useComparison(enabled: boolean) {
   });
 }
 
-const addedRowsQuery = (id: string) =>
+export const addedRowsQuery = (id: string) =>
   queryOptions({
     queryKey: queryKeys.addedRows(id),
     queryFn: ({ signal }) => call('addedRows', { signal, params: { id } }),
@@ -77,22 +69,22 @@ interface RowOutcomes {
   readonly open: RowCounts;
   /** undefined: main has not answered, or the list is of a comparison. */
   readonly reply: AddedRows | undefined;
+  readonly isLoading: boolean;
 }
+
+export const openRowsOf = (list: LostRowList | null, reply: AddedRows | undefined): RowCounts =>
+  list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts);
 
 export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
   const size = list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0;
-  const outcomesOf = (reply: AddedRows | undefined): RowOutcomes => ({
-    open: list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts),
-    reply,
-  });
-  const { data } = useQuery({
+  const { data, isFetched, isEnabled } = useQuery({
     ...addedRowsQuery(list?.id ?? ''),
     enabled: useIsKept(list),
     // Main settles rows by itself too.
     refetchInterval: ({ state }) =>
-      size <= MAX_POLLED_ROWS && totalOf(outcomesOf(state.data).open) > 0 ? REFETCH_MS : false,
+      size <= MAX_POLLED_ROWS && totalOf(openRowsOf(list, state.data)) > 0 ? REFETCH_MS : false,
   });
-  return outcomesOf(data);
+  return { open: openRowsOf(list, data), reply: data, isLoading: isEnabled && !isFetched };
 }
 
 /** Returns whether the server of this list has not rejoined, and main has taken none of its rows. */
@@ -105,127 +97,21 @@ export function useMayGoBack(list: LostRowList | null): boolean {
 /** By then, main has usually counted the rows again for the headline. */
 const RECOUNT_MS = 2_500;
 
-/** Resolves when the outcomes are read. A new preview follows by itself if they have changed, and may take long. */
-async function refreshOutcomes(client: QueryClient, id: string): Promise<void> {
+/** Resolves when the outcomes are read. */
+export async function refreshOutcomes(client: QueryClient, id: string): Promise<void> {
   window.setTimeout(() => void client.invalidateQueries({ queryKey: queryKeys.clusterStatus }), RECOUNT_MS);
   void client.invalidateQueries({ queryKey: queryKeys.panel });
-  await client.invalidateQueries({
-    queryKey: queryKeys.addedRows(id),
-    predicate: ({ queryKey }) => !queryKey.includes('preview'),
-  });
+  await client.invalidateQueries({ queryKey: queryKeys.addedRows(id) });
 }
 
-export function useGiveUpRows(id: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: BodyInputOf<'giveUpRows'>) =>
-      call('giveUpRows', { params: { id }, body, timeout_ms: ON_MAIN_MS }),
-    onSettled: () => refreshOutcomes(client, id),
-  });
-}
-
-/** A reminder must outlast the repair, and a visit to the subscriber's page. */
-const REMINDER_MS = 3_600_000;
-
-interface RowToAdd {
-  readonly body: BodyInputOf<'addLostRow'>;
-  /** What the admin must still know when the row is added. */
-  readonly reminder: string | null;
-}
-
-export function useAddLostRow(id: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationKey: ['addLostRow'],
-    gcTime: REMINDER_MS,
-    mutationFn: ({ body }: RowToAdd) => call('addLostRow', { params: { id }, body }),
-    // Also after a failure: the row may have been saved.
-    onSettled: () => refreshOutcomes(client, id),
-  });
-}
-
-/** Returns the reminders of the rows that this browser tab has added lately. */
-export function useReminders(): string[] {
-  return useMutationState({
-    filters: { mutationKey: ['addLostRow'], status: 'success' },
-    select: ({ state }) => (state.variables as RowToAdd).reminder,
-  }).filter((reminder) => reminder !== null);
-}
-
-/** Reads main's present values when a row is shown, and after each attempt to add the row. */
-export function useRowConflicts(
-  id: string,
-  query: Pick<BodyInputOf<'addLostRow'>, 'number' | 'if_duplicate'>,
-  enabled: boolean,
-) {
+/** Reads what giving up the rest would drop. */
+export function useOpenRows(id: string, enabled: boolean) {
   return useQuery({
-    queryKey: [...queryKeys.addedRows(id), 'conflicts', query],
-    queryFn: ({ signal }) => call('rowConflicts', { signal, params: { id }, query, timeout_ms: ON_MAIN_MS }),
+    queryKey: [...queryKeys.addedRows(id), 'open'],
+    queryFn: ({ signal }) => call('openRows', { signal, params: { id }, timeout_ms: ON_MAIN_MS }),
     enabled,
-    staleTime: Infinity,
     gcTime: 0,
   });
-}
-
-async function callAddAll(client: QueryClient, id: string, body: BodyInputOf<'addAllRows'>): Promise<AddAllResult> {
-  // An older main refuses the field.
-  const { offers_changes: offersChanges } = await client.ensureQueryData(addedRowsQuery(id));
-  const more = offersChanges === true ? { with_changes: true } : {};
-  return call('addAllRows', { params: { id }, body: { ...body, ...more }, timeout_ms: ON_MAIN_MS });
-}
-
-/** Asks again only when the number of missing rows has changed. */
-export function useAddAllPreview(id: string, missing: number, enabled: boolean) {
-  return useQuery({
-    queryKey: [...queryKeys.addedRows(id), 'preview', missing],
-    queryFn: ({ client }) => callAddAll(client, id, { preview: true }),
-    placeholderData: (last, query) => (query?.queryKey.includes(id) === true ? last : undefined),
-    enabled,
-    staleTime: Infinity,
-    gcTime: 0,
-  });
-}
-
-/** Returns whether "Add all" settles any row that counts as missing. A sign-in alone is not worth a step. */
-export const hasRows = ({ added, changed, already_there: there }: AddAllResult): boolean =>
-  Object.keys({ ...added, ...changed, ...there }).some((table) => isMissed({ table, act: 'created' }));
-
-/** The mutation takes the id of a list. */
-export function useAddAllRows(onSuccess: (result: AddAllResult) => void) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: async (id: string) => {
-      let sum = await callAddAll(client, id, {});
-      while (sum.next !== null) sum = sumOf(sum, await callAddAll(client, id, { after: sum.next }));
-      return sum;
-    },
-    onSuccess,
-    onSettled: (result, _error, id) =>
-      // If main has skipped every row after all, the outcomes are the same, but the preview is out of date.
-      result !== undefined && !hasRows(result)
-        ? client.invalidateQueries({ queryKey: queryKeys.addedRows(id) })
-        : refreshOutcomes(client, id),
-  });
-}
-
-function countsOf(before: RowCounts = {}, more: RowCounts = {}): RowCounts {
-  const counts = { ...before };
-  for (const [table, count] of Object.entries(more)) counts[table] = (counts[table] ?? 0) + count;
-  return counts;
-}
-
-function sumOf(before: AddAllResult, more: AddAllResult): AddAllResult {
-  return {
-    added: countsOf(before.added, more.added),
-    changed: countsOf(before.changed, more.changed),
-    already_there: countsOf(before.already_there, more.already_there),
-    new_numbers: [...(before.new_numbers ?? []), ...(more.new_numbers ?? [])],
-    renumbered: before.renumbered + more.renumbered,
-    without_secret: before.without_secret + more.without_secret,
-    skipped_count: before.skipped_count + more.skipped_count,
-    skipped: [...before.skipped, ...more.skipped],
-    next: more.next,
-  };
 }
 
 /** Returns why the diverged server of this list cannot become main again. Empty: it can, if the admin accepts any `gap`. */

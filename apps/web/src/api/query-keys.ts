@@ -11,6 +11,8 @@ export const queryKeys = {
   checklist: (promotionId: string) => ['cluster', 'checklist', promotionId],
   lostRowLists: ['cluster', 'lost_rows'],
   addedRows: (id: string) => ['cluster', 'added_rows', id],
+  /** Not below `addedRows`, because no decision repeats these calls. */
+  addAll: (id: string) => ['cluster', 'add_all', id],
   figures: ['cluster', 'figures'],
   metrics: (nodeId: number) => ['cluster', 'metrics', nodeId],
   script: (madeFor: string) => ['cluster', 'script', madeFor],

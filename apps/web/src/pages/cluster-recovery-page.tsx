@@ -10,7 +10,7 @@ import { useLostRowLists } from '../api/lost-rows.ts';
 import { membersOf } from '../api/members.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { TakeoverFacts } from '../features/cluster/after/takeover-facts.tsx';
-import { AddedNote } from '../features/cluster/divergence/add-all.tsx';
+import { AddedNote } from '../features/cluster/divergence/added-note.tsx';
 import { LostRows } from '../features/cluster/divergence/lost-rows.tsx';
 import { useRowPlan } from '../features/cluster/divergence/use-row-plan.ts';
 import { StepCard } from '../ui/step-card.tsx';
@@ -73,7 +73,7 @@ function Recovery(props: RecoveryProps) {
         label={t`Recovery`}
         steps={steps}
         end={<End {...props} />}
-        note={<AddedNote results={plan.results} />}
+        note={<AddedNote list={repair.list} plan={plan} />}
       />
       <div className="flex flex-wrap gap-x-6 gap-y-2 px-1 empty:hidden">
         <LostRows status={status} repair={repair} onChoose={chooseList} />

@@ -95,7 +95,7 @@ test('without a list, Rejoin makes it first, unless the admin wants none', async
   await expect.poll(() => bodies).toEqual([{ without_list: false }, { without_list: true }]);
 });
 
-test('an admin adds a row to main, with a new number only after a second question, and the list says so', async () => {
+test('an older main takes a row from All rows, and the list names its new number', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
   const added: AddedRow[] = [];
@@ -105,8 +105,6 @@ test('an admin adds a row to main, with a new number only after a second questio
     http.get('/api/cluster/lost-rows/:id/added', () => HttpResponse.json({ added })),
     http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
       bodies.push(await request.json());
-      const asksAgain = { error: 'It needs a new number.', code: 'CONFIRMATION_NEEDED', field: 'with_new_key' };
-      if (bodies.length === 1) return HttpResponse.json(asksAgain, { status: 409 });
       const at = new Date().toISOString();
       added.push({ number: 1, at, by: 'admin', new_key: { id: '57' }, missing_secrets: ['password_sealed'] });
       return HttpResponse.json(added[0]);
@@ -117,9 +115,8 @@ test('an admin adds a row to main, with a new number only after a second questio
   await press(user, 'Show Rows of Subscribers');
   await press(user, 'Add to main: omar');
   await press(user, 'Add to main');
-  await press(user, 'Add with a new number');
   expect(await screen.findByText(/Its new number is 57\. Set this again: Password\./)).toBeTruthy();
-  expect(bodies).toEqual([false, true].map((withNewKey) => ({ number: 1, with_new_key: withNewKey })));
+  expect(bodies).toEqual([{ number: 1, with_new_key: true }]);
   await expect.poll(() => screen.queryAllByRole('button', { name: /^Add to main: / })).toHaveLength(1);
 });
 
@@ -223,6 +220,7 @@ test('Add all calls main until an older, long list is done, and names the effect
   const user = openPanel('/settings/cluster/repair');
   await unfold(user, 'All rows');
   await press(user, 'Add all…');
+  await screen.findByText(/you must set again: 2/);
   await press(user, 'Add all');
   await screen.findByText('Without a password, which you must set again: 4');
   expect(bodies).toEqual([{ preview: true }, {}, { after: 7 }]);
@@ -258,6 +256,18 @@ test('the side with more business changes is recommended, and going back needs i
   await screen.findByRole('heading', { name: 'Going back…' });
   operation = { ...operation, change: undefined, state: 'rolled_back', outcome: 'The list is incomplete.' };
   await screen.findByText(/Going back has failed.*The list is incomplete/);
+});
+
+test('the recommendation does not count settled rows', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [withRows(lostRowList(), { created: 5 })] }, [withRows(ofOther, {})]);
+  server.use(
+    http.get('/api/cluster/lost-rows/:id/added', () =>
+      HttpResponse.json({ added: [], given_up: [], given_up_counts: { subscribers: 5 } }),
+    ),
+  );
+  openPanel('/settings/cluster/repair');
+  await screen.findByText(/^Recommended: keep DC2 Secondary/);
 });
 
 test('going back is not recommended while main would refuse it, and the button says why', async () => {
@@ -319,7 +329,7 @@ test('one Resume ends both the pause after the failover and the one of going bac
   await expect.poll(() => calls.toSorted()).toEqual(['acknowledge', 'end']);
 });
 
-test('a suspected duplicate is added only on the admin’s word', async () => {
+test('an older main’s suspected duplicate is added only on the admin’s word', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
   const [row] = lostRows();
@@ -338,10 +348,12 @@ test('a suspected duplicate is added only on the admin’s word', async () => {
   );
   const user = openPanel('/settings/cluster/repair');
   await screen.findByText(reason.sentence);
-  await press(user, 'It is already there');
+  await press(user, 'The same');
   await screen.findByText('This server is busy.');
   await press(user, 'Add it anyway');
-  await expect.poll(() => bodies).toMatchObject([{ if_duplicate: 'already_there' }, { if_duplicate: 'add' }]);
+  await expect
+    .poll(() => bodies)
+    .toEqual(['already_there', 'add'].map((way) => ({ number: 0, with_new_key: true, if_duplicate: way })));
 });
 
 test('a suspected duplicate invoice says when to add it, and neither answer is preferred', async () => {
@@ -358,9 +370,9 @@ test('a suspected duplicate invoice says when to add it, and neither answer is p
     ),
   );
   openPanel('/settings/cluster/repair');
-  await screen.findByText(/^This may be a duplicate\. If it was paid twice, add it\./);
-  expect(screen.getByRole('button', { name: 'Add it anyway' }).className).toBe(
-    screen.getByRole('button', { name: 'It is already there' }).className,
+  await screen.findByText(/^This may be a duplicate\. If it was entered twice/);
+  expect(screen.getByRole('button', { name: 'Paid twice' }).className).toBe(
+    screen.getByRole('button', { name: 'Entered twice' }).className,
   );
 });
 
@@ -420,7 +432,7 @@ test("going back with a gap needs main's name too", async () => {
   await expect.poll(() => bodies).toEqual([{ confirm: 'DC1 Primary', accept_gap: 'DC2' }]);
 });
 
-test('a row that is already there may have a conflict, which is shown anew if main changes meanwhile', async () => {
+test('an older main’s namesake may have a conflict, which is shown anew if main changes meanwhile', async () => {
   statusIs(() => mainStatus());
   const bodies: unknown[] = [];
   const row = { ...lostRows()[1], earlier: { note: '' } };
@@ -440,16 +452,17 @@ test('a row that is already there may have a conflict, which is shown anew if ma
     }),
     http.post('/api/cluster/lost-rows/:id/added', async ({ request }) => {
       bodies.push(await request.json());
-      return refusal(409, 'ROW_CHANGED', 'Main has changed this row again.');
+      return refusal(409, 'ROW_CHANGED', 'Main has changed this row again.', { field: 'keep' });
     }),
   );
   const user = openPanel('/settings/cluster/repair');
-  await press(user, 'It is already there');
+  await press(user, 'The same customer');
   await press(user, 'Keep DC0’s');
   await screen.findByText('“v2”');
   expect(bodies[1]).toMatchObject({ if_duplicate: 'already_there', keep: { v1: 'old' } });
   await press(user, 'They are not the same');
-  await screen.findByRole('button', { name: 'Add it anyway' });
+  await screen.findByText('It cannot be added: Same name.');
+  expect(screen.queryByRole('button', { name: 'Add it anyway' })).toBeNull();
 });
 
 test.each([
@@ -541,4 +554,22 @@ test('names a new service from the list, not main’s service with the same id',
   await unfold(user, 'All rows');
   await press(user, 'Show Rows of Subscribers');
   expect(await screen.findByText('Service: “Fibre”')).toBeTruthy();
+});
+
+test('an older main’s refusal turns into the question whether the row is the same', async () => {
+  statusIs(() => mainStatus());
+  server.use(
+    listsAre(lostRowList()),
+    http.get('/api/cluster/lost-rows/:id/rows', () => HttpResponse.json({ rows: lostRows(), next: null })),
+    http.post('/api/cluster/lost-rows/:id/added', () =>
+      refusal(409, 'CONFIRMATION_NEEDED', 'This may be a duplicate.', { field: 'if_duplicate' }),
+    ),
+  );
+  const user = openPanel('/settings/cluster/repair');
+  await unfold(user, 'All rows');
+  await press(user, 'Show Rows of Subscribers');
+  await press(user, 'Add to main: omar');
+  await press(user, 'Add to main');
+  await screen.findByRole('button', { name: 'The same customer' });
+  expect(screen.getAllByText('This may be a duplicate.')).toHaveLength(1);
 });

@@ -13,19 +13,32 @@ interface Described {
   error?: string | undefined;
 }
 
+interface Inline {
+  /** Label, input and hint share one line, if the screen is wide enough. */
+  isInline?: boolean | undefined;
+}
+
+const INLINE = 'sm:grid sm:grid-cols-[7.5rem_11rem_1fr] sm:items-center sm:gap-x-3';
+
 interface Wiring {
   id: string;
   'aria-invalid': true | undefined;
   'aria-describedby': string | undefined;
 }
 
-function Frame({ label, hint, error, children }: Described & { children: (wiring: Wiring) => ReactNode }) {
+function Frame({
+  label,
+  hint,
+  error,
+  isInline = false,
+  children,
+}: Described & Inline & { children: (wiring: Wiring) => ReactNode }) {
   const id = useId();
   const hintId = hint === undefined ? null : `${id}-hint`;
   const errorId = error === undefined ? null : `${id}-error`;
   const described = [hintId, errorId].filter((part) => part !== null).join(' ');
   return (
-    <div className="flex flex-col gap-1">
+    <div className={`flex flex-col gap-1 ${isInline ? INLINE : ''}`}>
       <label htmlFor={id} className="text-sm font-medium">
         {label}
       </label>
@@ -40,7 +53,7 @@ function Frame({ label, hint, error, children }: Described & { children: (wiring
         </p>
       )}
       {errorId === null ? null : (
-        <p id={errorId} className="text-sm text-bad">
+        <p id={errorId} className="col-span-full text-sm text-bad">
           {error}
         </p>
       )}
@@ -51,9 +64,9 @@ function Frame({ label, hint, error, children }: Described & { children: (wiring
 interface TextFieldProps extends Described, Omit<ComponentProps<'input'>, 'id'> {}
 
 /** A text field with label, hint and error message. */
-export function TextField({ label, hint, error, className = '', ...input }: TextFieldProps) {
+export function TextField({ label, hint, error, isInline, className = '', ...input }: TextFieldProps & Inline) {
   return (
-    <Frame label={label} hint={hint} error={error}>
+    <Frame label={label} hint={hint} error={error} isInline={isInline}>
       {(wiring) => (
         <input
           type="text"

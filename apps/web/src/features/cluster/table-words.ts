@@ -1,6 +1,5 @@
 /** Names and counts rows in the provider's words. */
 import { plural, t } from '@lingui/core/macro';
-import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { RowTally } from '@proxpanel/contracts/cluster/row-tally';
 import { namesInWords } from '@proxpanel/contracts/messages/say';
 import { locale } from '../../stores/language.ts';
@@ -23,7 +22,7 @@ export function thingsIn(table: string): string {
     fup_counters: t`Usage counters`,
     radpostauth: t`RADIUS sign-ins`,
     nasreload: t`Router restarts`,
-    panel_settings: t`Settings`,
+    panel_settings: t`Company settings`,
     radius_settings: t`RADIUS settings`,
     retention_settings: t`Retention`,
     revoked_tokens: t`Sign-outs`,
@@ -63,7 +62,7 @@ const IMPORTANT: readonly string[] = [
 ];
 
 /** Returns the tables of a list with subscribers and invoices at the top. */
-export function byImportance({ tables }: LostRowList): LostRowList['tables'] {
+export function byImportance<Table extends { name: string }>({ tables }: { tables: readonly Table[] }): Table[] {
   const first = IMPORTANT.flatMap((name) => tables.filter((table) => table.name === name));
   return [...first, ...tables.filter(({ name }) => !IMPORTANT.includes(name))];
 }

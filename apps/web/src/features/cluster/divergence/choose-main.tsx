@@ -6,7 +6,7 @@ import { isSameName } from '@proxpanel/contracts/messages/names';
 import { Fragment, useState } from 'react';
 import { Link } from 'react-router';
 import { shownFault } from '../../../api/faults.ts';
-import { useGoBackPreview } from '../../../api/lost-rows.ts';
+import { useGoBackPreview, useRowOutcomes } from '../../../api/lost-rows.ts';
 import { haveVersionsThatDiffer } from '../../../api/members.ts';
 import { blockedBy } from '../../../api/reasons.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
@@ -75,8 +75,17 @@ export function ChooseMain({
   const reasons = old === undefined ? blockedBy(status.actions.claim_main) : goBackReasons;
   const name = old?.node.display_name ?? status.server.display_name ?? '';
   const main = old === undefined ? undefined : sides.find((side) => side !== old)?.node.display_name;
-  const recommended = isChosen ? null : recommendedOf(sides, old);
-  const isComparing = comparison?.isFetching === true;
+  const outcomes = [useRowOutcomes(sides[0]?.list ?? null), useRowOutcomes(sides[1]?.list ?? null)];
+  const isCounting = outcomes.some(({ isLoading }) => isLoading);
+  const recommended =
+    isChosen || isCounting
+      ? null
+      : recommendedOf(
+          sides,
+          old,
+          outcomes.map(({ open }) => open),
+        );
+  const isComparing = comparison?.isFetching === true || isCounting;
   const best = recommended === old && reasons.length > 0 ? null : recommended;
   return (
     <>

@@ -1,6 +1,5 @@
 import { t } from '@lingui/core/macro';
 import {
-  nameOfRow,
   type AddedRow,
   type LostRow,
   type LostRowList,
@@ -21,8 +20,8 @@ import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { fieldWord } from '../../field-words.ts';
 import { listText } from '../words.ts';
-import { RowDecision } from './row-decision.tsx';
-import { actText, fieldOfColumn, rowTitle, valuesOf, type RowWords } from './row-words.ts';
+import { DecisionCard } from './decision-card.tsx';
+import { actText, fieldOfColumn, rowTitle, shownName, valuesOf, type RowWords } from './row-words.ts';
 import { useRowWords } from './use-row-words.ts';
 import { thingsIn } from '../table-words.ts';
 
@@ -61,7 +60,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
       addedAs(row) === undefined ? (
         <Button
           compact
-          aria-label={t`Add to main: ${{ row: nameOfRow(row.old ?? row.main) ?? valuesOf(table, row, words).slice(0, 2).join(' · ') }}`}
+          aria-label={t`Add to main: ${{ row: shownName(row.old ?? row.main) ?? valuesOf(table, row, words).slice(0, 2).join(' · ') }}`}
           onClick={() => {
             setAdding(row);
           }}
@@ -89,7 +88,7 @@ export function LostRowPages({ list, table, canAdd }: LostRowPagesProps) {
           footer={<Button onClick={close}>{t`Cancel`}</Button>}
           onClose={close}
         >
-          <RowDecision list={list} table={table} row={adding} onDecided={close} />
+          <DecisionCard list={list} table={table} row={adding} onDecided={close} />
         </Dialog>
       )}
     </div>
@@ -115,7 +114,7 @@ function columnsFor(
             {actText(row.act)} · {timeOf(row)}
           </span>
           <span className="block font-medium wrap-anywhere">
-            <bdi>{nameOfRow(row.old ?? row.main)}</bdi>
+            <bdi>{shownName(row.old ?? row.main)}</bdi>
           </span>
           <bdi className="text-sm wrap-anywhere">{valuesOf(table, row, words).slice(0, SHOWN_VALUES).join(' · ')}</bdi>
           <Remark row={row} remark={remarkOf(row)} added={addedAs(row)} />

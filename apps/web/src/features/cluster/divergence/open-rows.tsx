@@ -1,33 +1,102 @@
 import { t } from '@lingui/core/macro';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
-import { useState } from 'react';
+import type { ReactNode } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Button } from '../../../ui/button.tsx';
 import { ClickGuard } from '../../../ui/click-guard.tsx';
+import { countText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { StepHeading, StepText } from '../../../ui/step.tsx';
+import { placeText, RowProgress } from './add-all.tsx';
+import { DecisionCard } from './decision-card.tsx';
 import { GiveUpAll } from './give-up-all.tsx';
+import { GroupCard, groupTitle } from './group-card.tsx';
 import { OnlyOn } from './list-notes.tsx';
-import { RowDecision } from './row-decision.tsx';
+import type { Question } from './questions.ts';
 import { rowTitle } from './row-words.ts';
-import type { RowPlan, UndecidedRow } from './use-row-plan.ts';
+import { useListedRow } from './use-listed-row.ts';
+import type { Queue } from './use-queue.ts';
+import type { RowPlan } from './use-row-plan.ts';
 
-/** Shows the rows that "Add all" leaves to the admin, one at a time. */
-export function OpenRows({ list, plan: { undecided, preview } }: { list: LostRowList; plan: RowPlan }) {
-  const [shown, show] = useState<number>();
-  const place = Math.max(
-    0,
-    undecided.findIndex(({ number }) => number === shown),
-  );
-  const [row, next] = [undecided[place], undecided[(place + 1) % undecided.length]];
-  if (row?.number !== shown) show(row?.number);
-  if (row !== undefined)
+interface OpenRowsProps {
+  list: LostRowList;
+  plan: RowPlan;
+  queue: Queue;
+  main: string;
+}
+
+/** Asks the questions of a queue, one at a time. */
+export function OpenRows({ list, plan, queue, main }: OpenRowsProps) {
+  const { current, postpone } = queue;
+  if (plan.isChecking) {
     return (
-      <OpenRow key={row.number} list={list} undecided={row} onLater={next === row ? null : () => show(next?.number)} />
+      <>
+        <StepText>{t`Checking…`}</StepText>
+        <RowProgress progress={plan.add.progress} />
+      </>
     );
-  if (preview.isFetching) return <StepText>{t`Checking…`}</StepText>;
-  // An older main does not name these rows.
+  }
+  if (current === undefined) return <UnnamedRows list={list} />;
+  const { key, table, pairs } = current;
+  const toggle = (label: string): ReactNode => (
+    <Button kind="quiet" onClick={() => plan.toggleGroup(table)}>
+      {label}
+    </Button>
+  );
+  const later = postpone === null ? null : <Button kind="quiet" onClick={postpone}>{t`Later`}</Button>;
+  if (pairs === undefined) {
+    return (
+      <OpenRow key={key} list={list} question={current} queue={queue}>
+        {current.isOfGroup ? toggle(t`Decide all together`) : null}
+        {later}
+      </OpenRow>
+    );
+  }
+  return (
+    <Frame key={key} title={groupTitle(table, pairs.length)} queue={queue}>
+      <GroupCard list={list} pairs={pairs} answer={plan.answer} main={main}>
+        {toggle(t`Decide one by one`)}
+        {later}
+      </GroupCard>
+    </Frame>
+  );
+}
+
+function Frame({ title, queue, children }: { title: string; queue: Queue; children: ReactNode }) {
+  return (
+    <>
+      <div className="flex flex-wrap items-baseline justify-between gap-x-4">
+        <StepHeading>{title}</StepHeading>
+        <p className="shrink-0 text-sm text-muted">
+          {placeText(queue.place, queue.total)}
+          {queue.postponed === 0 ? null : ` · ${t`${{ count: countText(queue.postponed) }} for later`}`}
+        </p>
+      </div>
+      {children}
+    </>
+  );
+}
+
+interface OpenRowProps extends Pick<OpenRowsProps, 'list' | 'queue'> {
+  question: Question;
+  children: ReactNode;
+}
+
+function OpenRow({ list, question, queue, children }: OpenRowProps) {
+  const { page, row } = useListedRow(list.id, question.number);
+  const table = list.tables.find(({ name }) => name === row?.table);
+  if (row === undefined || table === undefined) return <NotLoaded {...notLoaded(page)} />;
+  return (
+    <Frame title={rowTitle(row)} queue={queue}>
+      <DecisionCard list={list} table={table} row={row} reason={question.reason}>
+        {children}
+      </DecisionCard>
+    </Frame>
+  );
+}
+
+/** An older main does not name all rows that need a decision. */
+function UnnamedRows({ list }: { list: LostRowList }) {
   return (
     <>
       <StepHeading>{t`Decide the rest`}</StepHeading>
@@ -36,29 +105,6 @@ export function OpenRows({ list, plan: { undecided, preview } }: { list: LostRow
       <ClickGuard subject={list.id}>
         <GiveUpAll list={list} />
       </ClickGuard>
-    </>
-  );
-}
-
-function OpenRow({
-  list,
-  undecided,
-  onLater,
-}: {
-  list: LostRowList;
-  undecided: UndecidedRow;
-  onLater: (() => void) | null;
-}) {
-  const page = useApiQuery('lostRows', { params: { id: list.id }, query: { after: undecided.number, limit: 1 } });
-  const row = page.data?.rows.find(({ number }) => number === undecided.number);
-  const table = list.tables.find(({ name }) => name === row?.table);
-  if (row === undefined || table === undefined) return <NotLoaded {...notLoaded(page)} />;
-  return (
-    <>
-      <StepHeading>{rowTitle(row, undecided.name)}</StepHeading>
-      <RowDecision list={list} table={table} row={row} reason={undecided.reason}>
-        {onLater === null ? null : <Button kind="quiet" onClick={onLater}>{t`Later`}</Button>}
-      </RowDecision>
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { countMissingRows, totalOf } from '@proxpanel/contracts/cluster/missing-rows';
+import type { ReactNode } from 'react';
 import { useLast } from '../../../ui/use-last.ts';
 import { AddAll } from './add-all.tsx';
 import { OpenRows } from './open-rows.tsx';
@@ -8,29 +9,32 @@ import type { RowPlan } from './use-row-plan.ts';
 import { StepHeading, StepText, type Step } from '../../../ui/step.tsx';
 import type { Repair } from './use-repair.ts';
 
-/** The steps for the rows that main lacks: add those that need no decision, and then decide each of the others. */
+/** The steps for the rows that main lacks: staff accounts, the rows that need no decision, and then each of the others. */
 export function useRowSteps({ list, isListOpen, mainName, old }: Repair, plan: RowPlan): Step[] {
-  const { openCount, canAdd, undecided } = plan;
-  const mustDecide = openCount > 0 && (undecided.length > 0 || !canAdd);
+  const { openCount, canAdd, staff, rest } = plan;
+  const hasStaff = staff.current !== undefined;
+  const mustDecide = rest.current !== undefined || (openCount > 0 && !canAdd && !hasStaff && !plan.isLoading);
+  const staffId = useLast(hasStaff ? list?.id : undefined);
   const decidedId = useLast(mustDecide ? list?.id : undefined);
-  const addedId = useLast(canAdd && plan.preview.data !== undefined ? list?.id : undefined);
+  const addedId = useLast(canAdd && (plan.findings !== undefined || plan.add.isPending) ? list?.id : undefined);
   if (list === null && old !== undefined && !lostNothing(old.list)) return [listingStep(old.node.display_name)];
   if (list === null || totalOf(countMissingRows(list)) === 0 || (!isListOpen && openCount > 0)) return [];
-  const ended = plan.isAllGivenUp ? 'waived' : 'done';
-  const add: Step = {
-    key: `add ${list.id}`,
-    title: t`Add the missing rows`,
-    state: canAdd ? 'open' : ended,
-    content: canAdd ? <AddAll list={list} plan={plan} main={mainName} /> : null,
-  };
-  const decide: Step = {
-    key: `decide ${list.id}`,
-    title: t`Decide the rest`,
-    state: mustDecide ? 'open' : ended,
-    content: mustDecide ? <OpenRows list={list} plan={plan} /> : null,
-  };
-  if (decidedId !== list.id) return [add];
-  return canAdd || addedId === list.id ? [add, decide] : [decide];
+  const stepOf = (key: string, title: string, content: ReactNode): Step => ({
+    key: `${key} ${list.id}`,
+    title,
+    state: content !== null ? 'open' : plan.isAllGivenUp ? 'waived' : 'done',
+    content,
+  });
+  const props = { list, plan, main: mainName };
+  const addTitle = t`Add the missing rows`;
+  if (plan.isLoading) return [stepOf('add', addTitle, <StepText>{t`Checking…`}</StepText>)];
+  const [wasStaff, wasDecided] = [staffId === list.id, decidedId === list.id];
+  return [
+    wasStaff && stepOf('staff', t`Staff accounts`, hasStaff ? <OpenRows {...props} queue={staff} /> : null),
+    (canAdd || addedId === list.id || !(wasStaff || wasDecided)) &&
+      stepOf('add', addTitle, canAdd ? <AddAll {...props} /> : null),
+    wasDecided && stepOf('decide', t`Decide the rest`, mustDecide ? <OpenRows {...props} queue={rest} /> : null),
+  ].filter((step) => step !== false);
 }
 
 /** Without this step, the rejoin would be offered before the rows are known. */

@@ -43,3 +43,23 @@ test('an invoice has its number and amount, and a table that the panel does not 
   expect(wordsOf('invoices', invoice)).toEqual(['Number: INV-000012', 'Amount: $25.00', 'Status: paid']);
   expect(wordsOf('tickets', { id: '3', due_at: 'soon' })).toEqual(['Id: 3', 'Due at: “soon”']);
 });
+
+test('shows a channel and a token with the words of their forms, and without their ids', () => {
+  const settings = JSON.stringify({
+    name: 'Ops',
+    kind: 'email',
+    username: 'noc',
+    enabled: false,
+    to: ['a@b.c', 'd@e.f'],
+  });
+  expect(wordsOf('notification_targets', { id: 'x', settings, secrets_sealed: 'hidden:a' })).toEqual([
+    'Type: E-mail',
+    'Username: “noc”',
+    'Send messages: no',
+    'Recipients: “a@b.c, d@e.f”',
+    'Secret: set',
+  ]);
+  expect(wordsOf('api_tokens', { id: 'x', name: 'billing', scopes: '{metrics,cluster:read}' })).toEqual([
+    'Scopes: Read metrics · Read the cluster',
+  ]);
+});

@@ -1,6 +1,6 @@
 /** The two servers that hold different rows, as far as this server knows them (docs/safety.md#rejoin). */
 import { t } from '@lingui/core/macro';
-import { BUSINESS_TABLES, type LostRowList, type Parting } from '@proxpanel/contracts/cluster/lost-rows';
+import { JOURNALLED_TABLES, type LostRowList, type Parting } from '@proxpanel/contracts/cluster/lost-rows';
 import { countMissingRows, totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -115,9 +115,13 @@ export const lostNothing = (list: LostRowList | null): boolean =>
 /**
  * Returns the side with more business changes, so that fewer rows must be added and fewer can conflict. Main wins a tie, because
  * keeping it pauses no writes. null: the lists do not tell.
+ *
+ * @param open the rows of each side's list that are not settled.
  */
-export function recommendedOf(sides: readonly Side[], old: Side | undefined): Side | null {
-  const [one, other] = sides.flatMap((side) => (side.list === null ? [] : [{ side, ...changesIn(side.list) }]));
+export function recommendedOf(sides: readonly Side[], old: Side | undefined, open: readonly RowCounts[]): Side | null {
+  const [one, other] = sides.flatMap((side, index) =>
+    side.list === null ? [] : [{ side, count: changesIn(open[index] ?? {}), isComplete: side.list.gaps.length === 0 }],
+  );
   if (one === undefined || other === undefined) return null;
   const [more, fewer] =
     one.count > other.count || (one.count === other.count && one.side !== old) ? [one, other] : [other, one];
@@ -125,7 +129,6 @@ export function recommendedOf(sides: readonly Side[], old: Side | undefined): Si
 }
 
 /** Routers send their sessions to whichever server answers, so sessions do not show where people have worked. */
-function changesIn(list: LostRowList): { count: number; isComplete: boolean } {
-  const tables = list.tables.filter(({ name }) => name !== 'radacct' && BUSINESS_TABLES.includes(name));
-  return { count: totalOf(countMissingRows({ tables })), isComplete: list.gaps.length === 0 };
+function changesIn(open: RowCounts): number {
+  return JOURNALLED_TABLES.reduce((sum, table) => sum + (open[table] ?? 0), 0);
 }

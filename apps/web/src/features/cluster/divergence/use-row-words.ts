@@ -42,3 +42,11 @@ function useNames(
   );
   return Object.fromEntries([...(!isListed || data?.next === null ? inPanel : []), ...listed]);
 }
+
+/** Main names the rows to which its own values refer. An older main names only those of a conflict. */
+export function withMainsNames(words: RowWords, mains: RowWords['names'] = {}): RowWords {
+  const merged = Object.entries(mains).map(
+    ([column, names]) => [column, { ...words.names[column], ...names }] as const,
+  );
+  return { ...words, names: { ...words.names, ...Object.fromEntries(merged) } };
+}

@@ -9,7 +9,8 @@ import { languageNames } from '../../../stores/language.ts';
 import { CheckField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { EmailFields, TelegramFields, WebhookFields, type FieldsProps } from './channel-fields.tsx';
-import { channelFormSchema, kindWords, valuesOf } from './channel-values.ts';
+import { channelFormSchema, valuesOf } from './channel-values.ts';
+import { kindWords } from '../channel-words.ts';
 
 const optionsOf = (words: Readonly<Record<string, string>>) =>
   Object.entries(words).map(([value, word]) => (

@@ -11,8 +11,8 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { ChannelDialog } from './channel-dialog.tsx';
-import { kindWords } from './channel-values.ts';
 import { DeliveryState } from './delivery-log.tsx';
+import { kindWords } from '../channel-words.ts';
 
 type OpenDialog = { kind: 'edit'; channel: Channel | null } | { kind: 'remove'; channel: Channel };
 

@@ -4,12 +4,7 @@ import { channelBodySchema, type Channel } from '@proxpanel/contracts/cluster/no
 import { z } from 'zod';
 import { language } from '../../../stores/language.ts';
 import { parseAmount } from '@proxpanel/contracts/values/amount';
-
-export const kindWords = (): Record<Channel['kind'], string> => ({
-  telegram: t`Telegram`,
-  email: t`E-mail`,
-  webhook: t`Webhook`,
-});
+import { kindWords } from '../channel-words.ts';
 
 export const SMTP_PORTS = { starttls: 587, tls: 465, none: 25 } as const;
 

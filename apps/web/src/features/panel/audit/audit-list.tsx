@@ -9,7 +9,7 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { changeTexts } from '../../change-text.ts';
-import { actorText, deedText, subjectText } from './deed-text.ts';
+import { actorText, deedText, splitOrigin, subjectText } from './deed-text.ts';
 
 const sizes = [25, 50, 100, 200] as const;
 
@@ -53,10 +53,12 @@ const columns = (): readonly Column<AuditEntry>[] => [
 ];
 
 function Deed({ entry }: { entry: AuditEntry }) {
-  const texts = changeTexts(entry.changes);
+  const { origin, changes } = splitOrigin(entry);
+  const texts = changeTexts(changes);
   const title = (
     <>
       {deedText(entry)} <bdi className="font-semibold">{subjectText(entry)}</bdi>
+      {origin === null ? null : <span className="block text-sm text-muted"> {origin}</span>}
     </>
   );
   if (texts.length === 0) return title;

@@ -1,7 +1,7 @@
 /** Says in words what somebody has done. */
 import { t } from '@lingui/core/macro';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
-import { wordText } from '../../../ui/format.ts';
+import { dateTimeText, wordText } from '../../../ui/format.ts';
 
 const actions = (): Readonly<Record<string, string>> => ({
   create: t`Create`,
@@ -47,6 +47,19 @@ export function actorText(actor: string): string {
 export function deedText({ action, entity }: Pick<AuditEntry, 'action' | 'entity'>): string {
   const deed = actions()[action] ?? wordText(action);
   return `${deed} ${things()[entity] ?? entity.replaceAll('_', ' ')}`;
+}
+
+/** Separates a row of an old main from who made its last change there. `origin` is null for any other entry. */
+export function splitOrigin({ entity, changes: all }: Pick<AuditEntry, 'entity' | 'changes'>): {
+  origin: string | null;
+  changes: AuditEntry['changes'];
+} {
+  const { done_by: by, done_at: at, done_on: server, ...changes } = all;
+  if (entity !== 'lost_row' || typeof server !== 'string') return { origin: null, changes: all };
+  const time = typeof at === 'string' ? dateTimeText(at) : '';
+  if (typeof by === 'string')
+    return { origin: t`Originally by ${{ actor: actorText(by) }}, ${time}, on ${server}`, changes };
+  return { origin: typeof at === 'string' ? t`Originally ${time}, on ${server}` : t`Originally on ${server}`, changes };
 }
 
 /** Returns the name of the record, if the entry has it, and otherwise its id. */

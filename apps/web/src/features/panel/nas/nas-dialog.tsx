@@ -11,7 +11,7 @@ import { CheckField, SecretField, SelectField, TextField } from '../../../ui/fie
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { optionalAmount, typedAmount, unlessEmpty } from '../../../api/typed-fields.ts';
 import { AcceptLine } from './accept-line.tsx';
-import { nasTypeWords, speedCaveat } from '../nas-type-words.ts';
+import { nasTypeWords, speedCaveat } from '../../nas-type-words.ts';
 import { normalizeAddress } from '@proxpanel/contracts/values/address';
 
 const wire = nasSchema.shape;

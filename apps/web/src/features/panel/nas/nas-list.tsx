@@ -21,7 +21,7 @@ import { HeldDisconnects } from './held-disconnects.tsx';
 import { RouterCoa } from './router-coa.tsx';
 import { LastHeard } from './last-heard.tsx';
 import { NasDialog } from './nas-dialog.tsx';
-import { nasTypeWords, speedCaveat } from '../nas-type-words.ts';
+import { nasTypeWords, speedCaveat } from '../../nas-type-words.ts';
 import { RadiusServers } from './radius-servers.tsx';
 import { RouterLineDialog } from './router-line.tsx';
 

@@ -14,7 +14,7 @@ import { dateTimeText, unknownText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Ago } from '../../../ui/server-time.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
-import { speedCaveat } from '../nas-type-words.ts';
+import { speedCaveat } from '../../nas-type-words.ts';
 import { causeText, requestWords } from './request-words.ts';
 
 type Session = SubscriberSessions['sessions'][number];

@@ -9,7 +9,7 @@ import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { scopeText } from './scope-text.ts';
+import { scopeText } from '../../scope-text.ts';
 
 const empty: z.input<typeof createTokenBodySchema> = {
   name: '',

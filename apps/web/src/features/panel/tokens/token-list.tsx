@@ -15,7 +15,7 @@ import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { CreateTokenDialog } from './create-token-dialog.tsx';
-import { scopeText } from './scope-text.ts';
+import { scopeText } from '../../scope-text.ts';
 
 /** Lists the API tokens. Admins create them on main, and revoke them on any server. */
 export function TokenList() {
