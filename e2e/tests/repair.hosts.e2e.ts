@@ -2,11 +2,12 @@
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { joinPair } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
+import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { expect, test, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
 import { runInShell } from './steps/cluster-page.ts';
-import { card, findSubscriber, openClusterTab } from './steps/panel-page.ts';
+import { card, findSubscriber, openClusterTab, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
 const SCREEN = { width: 1_280, height: 800 };
@@ -27,10 +28,30 @@ async function sell(panel: PanelClient, names: readonly string[]): Promise<void>
   }
 }
 
+async function importFile(panel: PanelClient, count: number): Promise<void> {
+  const lines = Array.from({ length: count }, (_, index) => `c${String(index + 1)},secret-${String(index)},Home 20`);
+  const reply = await fetch(`${panel.url}/api/subscribers/import`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${panel.token ?? ''}`, 'content-type': 'text/csv' },
+    body: ['username,password,service', ...lines].join('\n'),
+  });
+  expect(reply.ok, await reply.text()).toBe(true);
+}
+
+async function changePassword(server: TestServer, username: string, password: string): Promise<void> {
+  const panel = await server.panel().signIn(username, 'the-first-password');
+  const body = { current_password: 'the-first-password', new_password: password };
+  await panel.expectOk(panel.post('/api/auth/password', body));
+}
+
+const signInStatus = async (server: TestServer, username: string, password: string): Promise<number> =>
+  (await server.panel().post('/api/auth/login', { username, password })).status;
+
 /** Cuts the link until Tripoli has taken over, lets `work` write on both servers, and heals it. */
 async function splitBrain(
   testbed: Testbed,
   work: (old: PanelClient, main: PanelClient) => Promise<void>,
+  staff: readonly string[] = [],
 ): Promise<void> {
   const [beirut, tripoli] = [testbed.server('beirut'), testbed.server('tripoli')];
   const names = { main: 'Beirut', secondary: 'Tripoli' };
@@ -41,11 +62,16 @@ async function splitBrain(
     INSERT INTO subscribers (username, service_id, expires_at)
     SELECT unnest('{nour,hadi,maya}'::text[]), 1, '2040-01-01 12:00Z'`);
   const { onePanel: old, otherPanel: main } = await joinPair(beirut, tripoli, { names });
+  for (const username of staff) {
+    const person = { username, role: 'admin', password: 'the-first-password', own_password: beirut.adminPassword };
+    await old.expectOk(old.post('/api/people', person));
+  }
   const status = () => main.expectOk(main.get<ClusterStatus>('/api/cluster/status'));
   await expect.poll(async () => (await status()).verdict.level, { timeout: 90_000 }).toBe('protected');
   // Main locks the shared login one tick after the join. A role that changes after the cut would be a gap in the list.
   const sharedLogin = "SELECT FROM pg_roles WHERE rolname = 'proxpanel_panel' AND rolcanlogin";
   await expect.poll(() => tripoli.postgres.query(sharedLogin)).toEqual([]);
+  await expect.poll(() => tripoli.postgres.query('SELECT FROM users')).toHaveLength(2 + staff.length);
   await testbed.cutLink(beirut, tripoli);
   await expect.poll(async () => (await status()).verdict.code, { timeout: 90_000 }).toBe('took_over');
   await work(old, main);
@@ -193,18 +219,158 @@ test.describe('without RUN_SCRIPTS', () => {
     await expect(headline(page)).toContainText('failover: 1 new subscriber, 1 renewal, 1 invoice and 1 change.');
     await expectStep(page, 'Subscriber: maya');
     await button(page, 'Delete on main').click();
+    await expectStep(page, '1 subscriber is on both servers');
+    await button(page, 'Decide one by one').click();
+    await expectStep(page, 'Subscriber: karim');
+    await button(page, 'Later').click();
     await expectStep(page, 'Subscriber: nour');
     await button(page, 'Renew once more').click();
     await expect(page.getByRole('cell', { name: 'Moved house' })).toBeVisible();
     await button(page, 'Keep Beirut’s').click();
     await expectStep(page, 'Subscriber: karim');
-    await expect(page.getByText('Service: “Home 20”')).toBeVisible();
-    await button(page, 'It is already there').click();
+    await expect(page.getByRole('row', { name: 'Password' }).getByRole('cell')).toHaveText(['the same', 'the same']);
+    await button(page, 'The same customer').click();
+    await expectStep(page, '1 invoice may be a duplicate');
+    await button(page, 'Decide one by one').click();
     await expectStep(page, 'Invoice: karim');
     await button(page, 'Give it up').click();
     for (const each of [page, main]) await expectStep(each, 'Resume automatic failover');
     expect(
       await tripoli.postgres.query('SELECT service_id, expires_at, note FROM subscribers WHERE id IN (1, 3)'),
     ).toEqual([{ service_id: 2, expires_at: new Date('2040-03-01T12:00:00Z'), note: 'Paid in cash' }]);
+  });
+});
+
+test.describe('after a week on two mains', () => {
+  const environment = { RUN_SCRIPTS: 'true', AUTO_FAILOVER: 'true', SKIP_INVOICE_NUMBERS: 'false' };
+  const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment });
+
+  test('takes 7 clicks, plus one per conflict and per kind of duplicate', async ({ browser }) => {
+    const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+    const conflicts = ['tarek’s password', 'the reseller north', 'the name c1043'];
+    const duplicates = ['subscribers', 'invoices'];
+    const week = async (server: TestServer, panel: PanelClient): Promise<void> => {
+      const password = `password-of-${server.name}`;
+      await importFile(panel, 120);
+      await panel.expectOk(panel.post('/api/subscribers', { username: 'c1043', password, service_id: 1 }));
+      const billed = "SELECT id FROM subscribers WHERE username ~ '^(nour|hadi|c1?[0-9]|c1043)$' ORDER BY id";
+      for (const { id } of await server.postgres.query<{ id: number }>(billed)) await bill(panel, id);
+      await panel.expectOk(panel.post('/api/resellers', { username: 'north', display_name: 'North', password }));
+      await changePassword(server, 'tarek', password);
+    };
+    await splitBrain(
+      testbed(),
+      async (old, main) => {
+        // So the two imports give different ids.
+        await sell(main, ['karim', 'samir']);
+        await week(beirut, old);
+        await week(tripoli, main);
+        await sell(old, ['rania']);
+        await changePassword(beirut, 'sara', 'password-of-beirut');
+        const [renewed] = await beirut.postgres.query<{ id: number }>(
+          "SELECT id FROM subscribers WHERE username = 'c7'",
+        );
+        await change(old, renewed?.id ?? 0, RENEWAL);
+      },
+      ['sara', 'tarek'],
+    );
+    const page = await openClusterTab(browser, tripoli);
+    let clicks = 0;
+    const press = async (heading: string, name: string): Promise<void> => {
+      await expectStep(page, heading);
+      clicks += 1;
+      await button(page, name).click();
+    };
+
+    clicks += 1;
+    await headline(page).getByRole('link', { name: 'Repair' }).click({ timeout: 60_000 });
+    await press('Which server stays main?', 'Keep Tripoli');
+    await press('Reseller: north', 'The same, with Tripoli’s sign-in');
+    await press('Staff account: tarek', 'Keep Beirut’s');
+    await expect(page.getByText('3 of 3')).toBeVisible();
+    await press('Staff account: sara', 'Add to main');
+    await expect(page.getByText('122 of these rows seem to be on Tripoli already.')).toBeVisible();
+    await press('Add the missing rows to Tripoli', 'Add all');
+    await press('120 subscribers are on both servers', 'They are the same');
+    await expect(page.getByText('c1043 was sold on both servers.')).toBeVisible();
+    await press('Subscriber: c1043', 'Add with another name');
+    await expect(page.getByText('Sum on each server: €525.00')).toBeVisible();
+    await press('21 invoices may be duplicates', 'Entered twice');
+    await expect(page.getByText('c1043 of Beirut is now c1043-2. The customer must enter')).toBeVisible();
+    await press('Rejoin Beirut', 'Rejoin');
+    await press('Resume automatic failover', 'Resume');
+    await expect(headline(page)).toContainText('Protected');
+    expect(clicks).toBeLessThanOrEqual(MAX_CLICKS + conflicts.length + duplicates.length);
+
+    const ledger = `SELECT username, expires_at = '${RENEWAL.expires_at}' AS is_renewed,
+        (SELECT count(*)::int FROM invoices WHERE subscriber_id = subscribers.id) AS invoices
+      FROM subscribers WHERE username IN ('c7', 'c1043', 'c1043-2') ORDER BY username`;
+    expect(await tripoli.postgres.query(ledger)).toMatchObject([
+      { username: 'c1043', invoices: 1 },
+      { username: 'c1043-2', invoices: 1 },
+      { username: 'c7', invoices: 1, is_renewed: true },
+    ]);
+    expect(await tripoli.postgres.query('SELECT FROM subscribers')).toHaveLength(3 + 3 + 120 + 2);
+    for (const [username, right, wrong] of [
+      ['sara', 'password-of-beirut', 'the-first-password'],
+      ['tarek', 'password-of-beirut', 'password-of-tripoli'],
+      ['north', 'password-of-tripoli', 'password-of-beirut'],
+    ] as const) {
+      const statuses = [await signInStatus(tripoli, username, right), await signInStatus(tripoli, username, wrong)];
+      expect(statuses, username).toEqual([200, 401]);
+    }
+  });
+});
+
+test.describe('with interruptions', () => {
+  const testbed = testbedOfFile({ mode: 'hosts' }, ['beirut', 'tripoli'], { environment: { AUTO_FAILOVER: 'true' } });
+
+  test('goes on after the admin’s own sign-out, and after a reload during Add all', async ({ browser }) => {
+    const [beirut, tripoli] = [testbed().server('beirut'), testbed().server('tripoli')];
+    await splitBrain(
+      testbed(),
+      async (old) => {
+        await changePassword(beirut, 'sara', 'password-of-beirut');
+        await importFile(old, 1_000);
+        await sell(old, ['rania']);
+      },
+      ['sara'],
+    );
+    const page = await openPanel(browser, tripoli, '/settings/cluster');
+    await sendSignIn(page, 'sara', 'the-first-password');
+    await headline(page).getByRole('link', { name: 'Repair' }).click({ timeout: 60_000 });
+    await expect(page.getByText('Only on Tripoli: nothing.')).toBeVisible({ timeout: 60_000 });
+    await button(page, 'Keep Tripoli').click();
+    await expectStep(page, 'Staff account: sara');
+    await expect(
+      page.getByText('This is your own account. You will be signed out, and must sign in with'),
+    ).toBeVisible();
+    // Notes each error message and dialog, however briefly it is shown.
+    await page.evaluate(`window.alarms = [];
+      new MutationObserver(() => alarms.push(...[...document.querySelectorAll('.bg-bad-soft[role=alert], [role=dialog]')]
+        .map((each) => each.textContent).filter(Boolean))).observe(document.body, { subtree: true, childList: true })`);
+    await button(page, 'Add to main').click();
+    await expect(page).toHaveURL(/\/sign-in\?from=/);
+    await sendSignIn(page, 'sara', 'password-of-beirut');
+    await expectStep(page, 'Add the missing rows to Tripoli');
+    expect(await page.evaluate('alarms')).toEqual([]);
+
+    await expect(page.getByText('Some of these rows may be on Tripoli already')).toHaveCount(0);
+    // The invoice comes last, so this lock holds "Add all" after the subscribers. Ending its statement ends the call.
+    const holder = tripoli.postgres.query('BEGIN; LOCK invoices; SELECT pg_sleep(200) AS holding').catch(() => []);
+    const sleeping = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+    await expect.poll(() => tripoli.postgres.query(sleeping)).toHaveLength(1);
+    await button(page, 'Add all').click();
+    await expect(page.getByRole('progressbar')).toHaveAttribute('aria-valuetext', '1,001 of 1,002');
+    await page.reload();
+    await expect(page.getByText('On Tripoli so far: 1,001. Left: 1.')).toBeVisible();
+    await tripoli.postgres.query(`
+      SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event_type = 'Lock';
+      SELECT pg_terminate_backend(pid) FROM (${sleeping}) AS holder`);
+    await holder;
+    await button(page, 'Add all').click();
+    await expectStep(page, 'Rejoin Beirut');
+    expect(await tripoli.postgres.query('SELECT FROM subscribers')).toHaveLength(3 + 1_001);
+    expect(await tripoli.postgres.query('SELECT FROM invoices')).toHaveLength(1);
   });
 });
