@@ -150,6 +150,14 @@ test('decides two accounts of one name with one click', async () => {
   await expect.poll(() => main.sent).toMatchObject([{ if_duplicate: 'already_there', keep: { all: 'old' } }]);
 });
 
+test('promises no password that main would not take', async () => {
+  const conflicts = [{ id: 'all', earlier: {}, old: { is_active: 'false' }, main: { is_active: 'true' } }];
+  const options = { main: account('sara'), differs: ['password_hash'], add: option({ conflicts }) };
+  mainWithRows([{ table: 'users', act: 'changed', old: account('sara'), options }]);
+  openPanel(RECOVERY);
+  await screen.findByText(/^The password on DC1 Primary stays, whichever version you keep\./);
+});
+
 test('asks for a new password if the list lacks it', async () => {
   mainWithRows([
     { table: 'users', old: account('sara'), options: { add: option({ missing_secrets: ['password_hash'] }) } },

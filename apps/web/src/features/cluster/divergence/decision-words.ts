@@ -111,7 +111,14 @@ export function costsOf(decision: Decision, view: View, mayGiveUp: boolean): str
 export const secretsText = (columns: readonly string[]): string =>
   listText([...new Set(columns)].map((column) => fieldWord(fieldOfColumn(column))));
 
-function accountCost({ options, servers }: Decision, { conflict }: View, isLacking: boolean): string {
+/** Main leaves out of a conflict what it has replaced and the old main has not touched (docs/safety.md#staff-accounts). */
+const keepsMainsPassword = ({ conflict }: View): boolean =>
+  conflict?.old != null && conflict.main !== null && !('password_hash' in conflict.old);
+
+function accountCost({ options, servers }: Decision, view: View, isLacking: boolean): string {
+  const { conflict } = view;
+  if (keepsMainsPassword(view))
+    return t`The password on ${{ main: servers.main }} stays, whichever version you keep. The person will be signed out.`;
   if (conflict !== undefined || options.same !== null)
     return t`The version that you keep brings its password and second factor, and the other password stops working. The person will be signed out.`;
   return isLacking
@@ -130,7 +137,7 @@ function sameCost(decision: Decision): string | null {
 }
 
 export function ownAccountText({ row, servers, isOlderMain }: Decision, view: View, mayGiveUp: boolean): string[] {
-  const keepsPassword = view.option.missing_secrets.length > 0;
+  const keepsPassword = view.option.missing_secrets.includes('password_hash') || keepsMainsPassword(view);
   const signIn = keepsPassword
     ? t`You will be signed out, and sign in again with your password on ${{ main: servers.main }}.`
     : view.conflict !== undefined || view.way === undefined
