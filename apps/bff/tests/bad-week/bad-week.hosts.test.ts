@@ -1,12 +1,12 @@
 /**
- * A provider's bad week: main dies and returns, and two split brains are repaired, one each way. Staff and routers go on working, user
- * names are sold again, and the router changes its address. After each repair, both databases and all speeds must equal the test's own ledger.
+ * A provider's bad week: main dies and returns, and two split brains are repaired, one each way. Staff and routers go on working, staff
+ * enter the same things on both sides, user names are sold again, and the router changes its address. After each repair, both databases,
+ * all speeds and all passwords must equal the test's own ledger.
  *
  * @module-tag long
  */
 import { expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { arbiterOf, panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
 import type { Session } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -15,25 +15,15 @@ import { linesOf, waitForList } from '../support/lost-writes.ts';
 import { waitForStatus } from '../support/panel-status.ts';
 import { promote } from '../support/promotions.ts';
 import { storeInterims } from '../support/provider-data.ts';
-import type { Book } from './ledger.ts';
-import { makeProvider, PATIENT, QUOTA_BYTES, SESSIONS, type Provider } from './provider.ts';
+import { prepareSplit, workOnBothSides } from './double-work.ts';
+import { expectClerkInAudit, expectLedger, expectSpeeds, FULL_SPEED } from './expect-ledger.ts';
+import { makeProvider, PATIENT, QUOTA_BYTES, SESSIONS, waitForReplay, type Provider } from './provider.ts';
 import { addRows, goBack, rejoin, waitUntilProtected } from './repair.ts';
-import { FIRST_EXPIRY, type Desk, type Write } from './staff.ts';
+import type { Desk, Write } from './staff.ts';
 
 const WEEK_LIMIT_MS = 3_600_000;
-const [FULL_SPEED, SLOW_SPEED] = ['5000k/20000k', '256k/512k'];
 const INTERIMS_PER_HOUR = 12;
 const BYTES_PER_HOUR = INTERIMS_PER_HOUR * 1_000_000;
-/** What the two sides of a split do to one customer, besides what chance brings. */
-const CLASHES = [
-  ['renew', 'annotate'],
-  ['renew', 'renew'],
-  ['rename', 'rename'],
-  ['remove', 'renew'],
-  ['renew', 'remove'],
-  ['remove', 'bill'],
-  ['bill', 'remove'],
-] as const;
 
 test.for([
   { seed: 1, durability: 'async' },
@@ -56,15 +46,6 @@ test.for([
     }
   },
 );
-
-async function waitForReplay(main: TestServer, secondary: TestServer): Promise<void> {
-  const [end] = await linesOf(main, 'SELECT pg_current_wal_lsn()');
-  await waitFor(() => linesOf(secondary, `SELECT pg_last_wal_replay_lsn() >= '${String(end)}'`), {
-    describe: 'the replay',
-    until: ([hasAll]) => hasAll === 'true',
-    ...PATIENT,
-  });
-}
 
 /** An ordinary day on both servers. Returns a desk for each side of the fork that follows. */
 async function workUntilFork({ pair, staff, ledger, deskAt, tower }: Provider) {
@@ -133,12 +114,8 @@ async function splitBrain(provider: Provider, goesBack: boolean): Promise<void> 
   const { pair, staff, ledger, isSync, deskAt, tower } = provider;
   const named = (role: string): string => `${role}-${goesBack ? 'back' : 'on'}`;
   const { main } = await waitUntilSettled(pair);
-  for (const role of ['heavy', 'tenant', 'repeated', 'gone', ...CLASHES.map((acts) => acts.join('-'))]) {
-    await staff.sell(named(role))(deskAt(main, main));
-    await (
-      await staff.bill(deskAt(main, main), named(role))
-    )(deskAt(main, main));
-  }
+  for (const role of ['heavy', 'tenant']) await staff.sell(named(role))(deskAt(main, main));
+  await prepareSplit(provider, main, named);
   const { old, next, onOld, onNext, waitForNewList } = await workUntilFork(provider);
   const standing = await tower.connect(old, named('heavy'));
   await tower.connect(old, named('tenant'));
@@ -148,7 +125,8 @@ async function splitBrain(provider: Provider, goesBack: boolean): Promise<void> 
   if (isSync) await overrideArbiter(provider, next);
   await waitForTakeover(onNext);
 
-  const base = await workOnBothSides(provider, [onOld, onNext], named);
+  const [stays, loser, winner] = goesBack ? [old, onNext, onOld] : [next, onOld, onNext];
+  const { base, ...expected } = await workOnBothSides(provider, { desks: [onOld, onNext], loser, named });
   // Only both sides together use up the quota.
   for (const server of [old, next]) await tower.surf(server, named('heavy'), 0.6 * QUOTA_BYTES);
   // The other side takes this for the first holder's traffic, and slows that one down.
@@ -166,9 +144,9 @@ async function splitBrain(provider: Provider, goesBack: boolean): Promise<void> 
   for (const each of cutOff) await pair.testbed.healLink(next, each);
   const oldList = await waitForNewList();
   const listId = goesBack ? await goBack(provider, old, next, oldList) : oldList;
-  const [stays, loser, winner] = goesBack ? [old, onNext, onOld] : [next, onOld, onNext];
-  await addRows(provider, stays, listId, { base, old: loser.book, main: winner.book });
+  await addRows(provider, stays, listId, { base, old: loser.book, main: winner.book }, expected);
   await rejoin(provider, stays, listId);
+  await expectClerkInAudit(provider, expected.paid);
 }
 
 /** Renames a customer who is online, and sells the name again. Returns the session of its next holder. */
@@ -200,44 +178,6 @@ async function overrideArbiter({ pair }: Provider, server: TestServer): Promise<
   });
 }
 
-/** Returns the customers that both sides have in common. */
-async function workOnBothSides(
-  { staff, ledger }: Provider,
-  desks: readonly [Desk, Desk],
-  named: (role: string) => string,
-): Promise<Book> {
-  const [one, other] = desks;
-  const base = new Map(ledger.book);
-  const repeated = [
-    staff.pay(),
-    staff.sell(named('twin')),
-    await staff.bill(one, named('repeated')),
-    await staff.renew(one, named('repeated')),
-    await staff.remove(one, named('gone')),
-  ];
-  for (const write of repeated) for (const desk of desks) await write(desk);
-  for (const [person, customer] of one.book) for (const book of [base, other.book]) book.set(person, customer);
-  await (
-    await staff.renew(one, named('twin'))
-  )(one);
-  await (
-    await staff.annotate(other, named('twin'))
-  )(other);
-  for (const desk of desks) await (await staff.bill(desk, named('twin')))(desk);
-  // One payment that was typed on both servers, and two equal payments.
-  for (const count of [1, 2]) {
-    const amount = staff.next();
-    for (const desk of desks) await staff.pay(amount, count)(desk);
-  }
-  for (const acts of CLASHES) {
-    for (const side of [0, 1] as const)
-      await (
-        await staff[acts[side]](desks[side], named(acts.join('-')))
-      )(desks[side]);
-  }
-  return base;
-}
-
 /** Each session reports one hour to each server. For half of them, this server gets the second hour. */
 async function storeHour(server: TestServer, half: number): Promise<void> {
   await server.postgres.query(
@@ -247,81 +187,4 @@ async function storeHour(server: TestServer, half: number): Promise<void> {
     { timeoutMs: PATIENT.deadlineMs },
   );
   await storeInterims(server, INTERIMS_PER_HOUR);
-}
-
-async function expectSpeeds({ ledger, tower }: Provider): Promise<void> {
-  const speeds = [...tower.online.values()].map(
-    (person) => `${person} ${(ledger.downloads.get(person) ?? 0) < QUOTA_BYTES ? FULL_SPEED : SLOW_SPEED}`,
-  );
-  await expect.poll(() => tower.readSpeeds(), { timeout: 180_000 }).toEqual(speeds);
-}
-
-async function expectLedger(provider: Provider): Promise<void> {
-  const { pair, ledger, tower } = provider;
-  await expectSpeeds(provider);
-  const { main, secondary } = await waitUntilSettled(pair);
-  await waitForReplay(main, secondary);
-  const { book, payments, invoices, downloads } = ledger;
-  const anyNumber = expect.any(String);
-  const untouched = Array.from({ length: SESSIONS }, (_, index) => `user${String(index + 1)}`).filter(
-    (name) => !book.has(name),
-  );
-  const customers = [
-    ...book.values(),
-    ...untouched.map((username) => ({ username, note: '', expires_at: FIRST_EXPIRY })),
-  ];
-  for (const server of [main, secondary]) {
-    expectLines(
-      await linesOf(server, 'SELECT username, note, (extract(epoch FROM expires_at) * 1000)::bigint FROM subscribers'),
-      customers.map(({ username, note, expires_at: at }) => `${username} ${note} ${String(Date.parse(at))}`),
-    );
-    expectLines(
-      await linesOf(
-        server,
-        'SELECT username, sum(download_bytes) FROM fup_counters JOIN subscribers ON id = subscriber_id GROUP BY 1',
-      ),
-      [...downloads].map(([person, bytes]) => `${book.get(person)?.username ?? person} ${String(bytes)}`),
-    );
-    expectLines(
-      await linesOf(
-        server,
-        "SELECT username, open_sessions FROM subscribers WHERE open_sessions > 0 AND username NOT LIKE 'user%'",
-      ),
-      [...tower.online.values()].map((person) => `${String(book.get(person)?.username)} 1`),
-    );
-    const paid = await linesOf(
-      server,
-      'SELECT amount_minor, username FROM reseller_transactions JOIN users ON users.id = reseller_id',
-    );
-    const dueLines = [...payments].flatMap(([amount, { party, count }]) => {
-      const line = `${String(amount)} ${party}`;
-      return Array<string>(count === 0 ? Number(paid.includes(line)) : count).fill(line);
-    });
-    expect(paid.sort()).toEqual(dueLines.sort());
-    const issued = await server.postgres.query<{ id: string; amount: number; username: string | null }>(
-      'SELECT invoices.id, amount_minor::int AS amount, username FROM invoices LEFT JOIN subscribers ON subscribers.id = subscriber_id ORDER BY 2',
-    );
-    expect(issued.map(({ id, amount, username }) => [amount, invoiceNumberOf(id), username])).toEqual(
-      [...invoices]
-        .filter(([amount, { count }]) => count > 0 || issued.some((each) => each.amount === amount))
-        .map(([amount, { party, numbers }]) => [
-          amount,
-          [...numbers.values()][0] ?? anyNumber,
-          book.get(party)?.username ?? null,
-        ]),
-    );
-  }
-  console.log(
-    `as in the ledger: ${String(book.size)} customers, ${String(invoices.size)} invoices, ${String(payments.size)} payments, ${String(tower.online.size)} speeds`,
-  );
-}
-
-/** Shows only the first differences of thousands of distinct lines. */
-function expectLines(found: readonly string[], expected: readonly string[]): void {
-  const onlyIn = (one: readonly string[], other: ReadonlySet<string>) =>
-    one.filter((line) => !other.has(line)).slice(0, 20);
-  expect({ extra: onlyIn(found, new Set(expected)), missing: onlyIn(expected, new Set(found)) }).toEqual({
-    extra: [],
-    missing: [],
-  });
 }

@@ -3,9 +3,11 @@ import { Random } from '@proxpanel/testbed/ha/random';
 import { makePair, panelOf } from '@proxpanel/testbed/pair';
 import { startRadius } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { linesOf } from '../support/lost-writes.ts';
 import { ageDatabase, openSessions } from '../support/provider-data.ts';
-import type { Book, Ledger } from './ledger.ts';
-import { FIRST_EXPIRY, Staff, type Desk } from './staff.ts';
+import { FIRST_EXPIRY, plainCustomer, type Book, type Ledger } from './ledger.ts';
+import { Staff, type Desk } from './staff.ts';
 import { SECRET, Tower } from './tower.ts';
 
 export const SESSIONS = 15_000;
@@ -52,8 +54,15 @@ export async function makeProvider(seed: number, isSync: boolean) {
 
   const random = new Random(seed);
   const online = Array.from({ length: 10 }, (_, index) => `user${String(SESSIONS - index)}`);
-  const book: Book = new Map(online.map((username) => [username, { username, note: '', expires_at: FIRST_EXPIRY }]));
-  const ledger: Ledger = { book, payments: new Map(), invoices: new Map(), downloads: new Map() };
+  const book: Book = new Map(online.map((username) => [username, plainCustomer(username)]));
+  const ledger: Ledger = {
+    book,
+    payments: new Map(),
+    invoices: new Map(),
+    downloads: new Map(),
+    logins: new Map(),
+    accounts: new Map(),
+  };
   const resellers = await one.postgres.query<{ id: number; username: string }>(
     "SELECT id, username FROM users WHERE role = 'reseller' ORDER BY id",
   );
@@ -71,4 +80,13 @@ export async function makeProvider(seed: number, isSync: boolean) {
     }),
     [Symbol.asyncDispose]: () => owned.disposeAsync(),
   };
+}
+
+export async function waitForReplay(main: TestServer, secondary: TestServer): Promise<void> {
+  const [end] = await linesOf(main, 'SELECT pg_current_wal_lsn()');
+  await waitFor(() => linesOf(secondary, `SELECT pg_last_wal_replay_lsn() >= '${String(end)}'`), {
+    describe: 'the replay',
+    until: ([hasAll]) => hasAll === 'true',
+    ...PATIENT,
+  });
 }

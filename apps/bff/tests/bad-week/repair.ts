@@ -1,12 +1,7 @@
 /** The admin's work on Recovery, by API. */
 import { expect } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
-import {
-  JOURNALLED_TABLES,
-  nameOfRow,
-  type AddAllResult,
-  type NumberedRow,
-} from '@proxpanel/contracts/cluster/lost-rows';
+import { JOURNALLED_TABLES, type AddAllResult } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/testbed/bench-report';
 import { panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
@@ -14,6 +9,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { waitForStatus } from '../support/panel-status.ts';
 import { readOperation } from '../support/promotions.ts';
+import { Admin, type Expected } from './admin.ts';
 import { mergeBooks, type Book } from './ledger.ts';
 import { PATIENT, type Provider } from './provider.ts';
 
@@ -39,73 +35,59 @@ export async function goBack({ pair }: Provider, old: TestServer, main: TestServ
   return id;
 }
 
-/** Adds all rows of the list. The panel must ask about exactly those conflicts that the books show. */
+/**
+ * Adds all rows of the list, in the order of the page. The panel must ask exactly what the books show, and what `expected` names.
+ */
 export async function addRows(
-  provider: Provider,
+  { pair, ledger, random }: Provider,
   main: TestServer,
   listId: string,
   books: Record<'base' | 'old' | 'main', Book>,
+  expected: Expected = { questions: [], groups: {} },
 ): Promise<void> {
-  const { pair, ledger, random } = provider;
   const [panel, path] = [panelOf(pair, main), pathOf(listId)];
-  const { book, conflicts } = mergeBooks(books, (offered) => random.pick(offered));
-  const unasked = new Set(conflicts);
-  await addAll(panel, path);
+  const { book, questions } = mergeBooks(books, (offered) => random.pick(offered));
+  const admin = new Admin(panel, path, ledger, { ...expected, questions: [...expected.questions, ...questions] });
+  const readAdded = () => panel.expectOk(panel.get<ReplyOf<'addedRows'>>(`${path}/added`));
+  for (const number of (await readAdded()).staff ?? []) await admin.answerRow(number);
+  let [left, answered] = [await addAll(panel, path), admin.answers.length];
+  for (const number of (await readAdded()).manual ?? []) await admin.answerRow(number);
   for (const table of JOURNALLED_TABLES) {
-    for (const row of await openRows(panel, path, table)) {
-      const add = (body: object) =>
-        panel.post<{ field?: string }>(`${path}/added`, { number: row.number, with_new_key: true, ...body });
-      const isSecond = ledger.payments.get(Number(row.old?.['amount_minor']))?.count === 2;
-      const same =
-        (await add({})).body.field === 'if_duplicate' ? { if_duplicate: isSecond ? 'add' : 'already_there' } : {};
-      const query = new URLSearchParams({ number: String(row.number), ...same });
-      const asked = await panel.expectOk(panel.get<ReplyOf<'rowConflicts'>>(`${path}/conflicts?${query.toString()}`));
-      const fields = asked.conflicts.map((each) =>
-        each.old === null || each.main === null
-          ? 'row'
-          : 'expires_at' in each.old
-            ? 'expires_at'
-            : Object.keys(each.old).join(),
-      );
-      const expected = conflicts.find(
-        ({ names }) => table === 'subscribers' && names.includes(nameOfRow(row.old ?? row.main) ?? ''),
-      );
-      expect(fields.toSorted(), JSON.stringify(row)).toEqual(Object.keys(expected?.choices ?? {}).sort());
-      if (expected !== undefined) unasked.delete(expected);
-      const keep = Object.fromEntries(
-        asked.conflicts.map(({ id }, index) => [id, expected?.choices[fields[index] ?? '']]),
-      );
-      await panel.expectOk(add({ ...same, keep }));
-    }
+    // An answer frees the rows that have waited for it, and they may belong to this table's group.
+    if (left.isWaiting && admin.answers.length > answered)
+      [left, answered] = [await addAll(panel, path), admin.answers.length];
+    const inConflict = await admin.answerGroup(
+      table,
+      left.duplicates.filter((each) => each.table === table),
+    );
+    for (const { number } of [...inConflict, ...left.questions.filter((each) => each.table === table)])
+      await admin.answerRow(number);
   }
-  expect([...unasked]).toEqual([]);
-  expect(await addAll(panel, path)).toEqual([]);
-  say(
-    `${main.name} has all rows. Choices: ${conflicts.flatMap(({ choices }) => Object.entries(choices).map((each) => each.join(' '))).join(', ')}`,
-  );
+  admin.expectAllAsked();
+  expect((await addAll(panel, path)).skipped).toEqual([]);
+  expect(await panel.expectOk(panel.get(`${path}/open`))).toEqual({ tables: [] });
+  say(`${main.name} has all rows. Answers: ${admin.answers.join(', ')}`);
   ledger.book = book;
-  // An invoice that was repeated by key has the number of the server that stays.
+  // An invoice that both servers have issued keeps the number of the server that stays.
   for (const { numbers } of ledger.invoices.values())
     for (const name of numbers.keys()) if (numbers.size > 1 && name !== main.name) numbers.delete(name);
 }
 
-async function addAll(panel: PanelClient, path: string): Promise<AddAllResult['skipped']> {
-  const skipped = [];
+async function addAll(panel: PanelClient, path: string) {
+  const results: AddAllResult[] = [];
   for (let after: number | null = 0; after !== null;) {
     const result: AddAllResult = await panel.expectOk(
-      panel.post<AddAllResult>(`${path}/add-all`, { with_changes: true, after }),
+      panel.post<AddAllResult>(`${path}/add-all`, { with_changes: true, with_questions: true, after }),
     );
-    skipped.push(...result.skipped);
+    results.push(result);
     after = result.next;
   }
-  return skipped;
-}
-
-async function openRows(panel: PanelClient, path: string, table: string): Promise<NumberedRow[]> {
-  const { added } = await panel.expectOk(panel.get<ReplyOf<'addedRows'>>(`${path}/added`));
-  const { rows, next } = await panel.expectOk(panel.get<ReplyOf<'lostRows'>>(`${path}/rows?table=${table}&limit=200`));
-  expect(next).toBeNull();
-  return rows.filter((row) => !added.some(({ number }) => number === row.number));
+  return {
+    skipped: results.flatMap(({ skipped }) => skipped),
+    questions: results.flatMap(({ questions = [] }) => questions),
+    duplicates: results.flatMap(({ duplicates = [] }) => duplicates),
+    isWaiting: results.some(({ waiting = 0 }) => waiting > 0),
+  };
 }
 
 /** @param listId null: the old main rejoins by itself. */

@@ -1,11 +1,19 @@
 /** The provider's staff. They use the API with idempotency keys, and note each answer in the ledger. */
 import { randomUUID } from 'node:crypto';
-import type { Renewal, Subscriber, SubscriberListReply } from '@proxpanel/contracts/panel/subscribers';
+import { expect } from 'vitest';
+import type { Reseller } from '@proxpanel/contracts/panel/resellers';
+import type {
+  CreateSubscriberBody,
+  Renewal,
+  Subscriber,
+  SubscriberListReply,
+} from '@proxpanel/contracts/panel/subscribers';
 import type { Random } from '@proxpanel/testbed/ha/random';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
-import type { Book, Ledger } from './ledger.ts';
+import { importByApi } from '../support/imports.ts';
+import { FIRST_EXPIRY, plainCustomer, type Book, type Ledger } from './ledger.ts';
 
-export const FIRST_EXPIRY = '2040-01-01T00:00:00.000Z';
+export const USUAL_PASSWORD = 'a-password';
 
 /** Where somebody works. `main` names the server that stores the writes, and `book` is that server's. */
 export interface Desk {
@@ -39,8 +47,8 @@ async function lookUp({ panel, book }: Desk, person: string): Promise<Subscriber
 
 const noteCustomer =
   (person: string) =>
-  ({ book }: Desk, { username, note, expires_at: expiresAt }: Subscriber) =>
-    book.set(person, { username, note, expires_at: expiresAt ?? '' });
+  ({ book }: Desk, { username, note, expires_at: at, fixed_ip: address = null, reseller_name: reseller }: Subscriber) =>
+    book.set(person, { username, note, expires_at: at ?? '', fixed_ip: address, reseller_name: reseller });
 
 async function change(desk: Desk, person: string, values: object): Promise<Write> {
   const { id, row_version } = await lookUp(desk, person);
@@ -51,10 +59,10 @@ async function change(desk: Desk, person: string, values: object): Promise<Write
 export class Staff {
   readonly #ledger: Ledger;
   readonly #random: Random;
-  readonly #resellers: readonly { id: number; username: string }[];
+  readonly #resellers: readonly Pick<Reseller, 'id' | 'username'>[];
   #counter = 1_000;
 
-  constructor(ledger: Ledger, random: Random, resellers: readonly { id: number; username: string }[]) {
+  constructor(ledger: Ledger, random: Random, resellers: readonly Pick<Reseller, 'id' | 'username'>[]) {
     [this.#ledger, this.#random, this.#resellers] = [ledger, random, resellers];
   }
 
@@ -62,13 +70,27 @@ export class Staff {
     return (this.#counter += 1);
   }
 
-  sell(username = `sold-${String(this.next())}`, person = username): Write {
-    return keyed(
-      'post',
-      '/api/subscribers',
-      { username, password: 'a-password', service_id: 1, expires_at: FIRST_EXPIRY },
-      noteCustomer(person),
-    );
+  sell(username = `sold-${String(this.next())}`, person = username, more: Partial<CreateSubscriberBody> = {}): Write {
+    const { password = USUAL_PASSWORD } = more;
+    const body = { username, service_id: 1, expires_at: FIRST_EXPIRY, ...more, password };
+    this.#ledger.logins.set(person, { password, refused: [] });
+    return keyed('post', '/api/subscribers', body, noteCustomer(person));
+  }
+
+  /** Each customer in the file has a password of their own. An import has no idempotency key. */
+  import(names: readonly string[]): Write {
+    const customers = names.map(plainCustomer);
+    const lines = ['username,password,service_name,expires_at'];
+    for (const name of names) {
+      const password = `Cedar${String(this.next())}`;
+      this.#ledger.logins.set(name, { password, refused: [] });
+      lines.push(`${name},${password},Home,${FIRST_EXPIRY}`);
+    }
+    return async ({ panel, book }) => {
+      const report = await importByApi(panel, lines.join('\n'));
+      expect(report, JSON.stringify(report)).toMatchObject({ outcome: 'imported', counts: { added: names.length } });
+      for (const customer of customers) book.set(customer.username, customer);
+    };
   }
 
   async renew(desk: Desk, person: string): Promise<Write> {
@@ -90,9 +112,10 @@ export class Staff {
     return keyed('delete', `/api/subscribers/${String(id)}`, { row_version }, ({ book }) => book.delete(person));
   }
 
-  async bill(desk: Desk, person: string): Promise<Write> {
-    const [amount, entry] = [this.next(), { party: person, count: 0, numbers: new Map<string, string>() }];
-    this.#ledger.invoices.set(amount, entry);
+  async bill(desk: Desk, person: string, amount = this.next()): Promise<Write> {
+    const [{ invoices }, key] = [this.#ledger, `${person} ${String(amount)}`];
+    const entry = invoices.get(key) ?? { party: person, amount, count: 0, status: 'open', numbers: new Map() };
+    invoices.set(key, entry);
     const body = { subscriber_id: (await lookUp(desk, person)).id, amount_minor: amount };
     return keyed('post', '/api/invoices', body, ({ main }, { number }: { number: string }) => {
       entry.count = 1;
@@ -100,10 +123,17 @@ export class Staff {
     });
   }
 
+  markPaid(desk: Desk, person: string, amount: number): Write {
+    const entry = this.#ledger.invoices.get(`${person} ${String(amount)}`);
+    const id = entry?.numbers.get(desk.main)?.replace(/^INV-0*/, '');
+    if (entry === undefined || id === undefined) throw new Error(`${desk.main} has no such invoice of ${person}.`);
+    return keyed('patch', `/api/invoices/${id}`, { row_version: 0, status: 'paid' }, () => (entry.status = 'paid'));
+  }
+
   /** @param count how many payments of this amount there are with this one. */
-  pay(amount = this.next(), count = 1): Write {
-    const { id = 0, username = '' } = this.#resellers[amount % this.#resellers.length] ?? {};
-    const entry = this.#ledger.payments.get(amount) ?? { party: username, count: 0, numbers: new Map() };
+  pay(amount = this.next(), count = 1, reseller = this.#resellers[amount % this.#resellers.length]): Write {
+    const { id = 0, username = '' } = reseller ?? {};
+    const entry = this.#ledger.payments.get(amount) ?? { party: username, amount, count: 0 };
     this.#ledger.payments.set(amount, entry);
     return keyed(
       'post',

@@ -6,6 +6,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { isSpoolEmpty } from '../support/radius.ts';
 import type { Ledger } from './ledger.ts';
+import { USUAL_PASSWORD } from './staff.ts';
 
 export const SECRET = 'secret-of-the-router';
 
@@ -17,13 +18,14 @@ export class Tower {
   readonly online = new Map<Session, string>();
   readonly #ledger: Ledger;
   readonly #servers: Both<RadiusServer>;
+  /** The present one first. */
   readonly #addresses: string[];
   /** The first one has the sessions, and takes CoA. The second only sends, with the entries in the other order. */
   #routers: Both<StrictRouter>;
 
   constructor(ledger: Ledger, servers: Both<RadiusServer>, addresses: readonly string[]) {
     [this.#ledger, this.#servers, this.#addresses] = [ledger, servers, [...addresses]];
-    this.#routers = this.#takeAddress();
+    this.#routers = this.#makeRouters();
   }
 
   async listen(): Promise<void> {
@@ -31,7 +33,8 @@ export class Tower {
   }
 
   async move(): Promise<void> {
-    const moved = this.#takeAddress();
+    this.#addresses.shift();
+    const moved = this.#makeRouters();
     for (const session of this.#routers[0].online.values()) this.#routers[0].handOver(session, moved[0]);
     this[Symbol.dispose]();
     this.#routers = moved;
@@ -40,7 +43,7 @@ export class Tower {
 
   async connect(server: TestServer, person: string, username = person): Promise<Session> {
     const station = { 'Calling-Station-Id': `line ${String(this.online.size)}` };
-    const { session } = await this.#routers[this.#placeOf(server)].signIn(username, 'a-password', station);
+    const { session } = await this.#routers[this.#placeOf(server)].signIn(username, USUAL_PASSWORD, station);
     if (session === null) throw new Error(`${username} was not accepted.`);
     this.online.set(session, person);
     await this.#send(server, (router) => {
@@ -69,6 +72,14 @@ export class Tower {
     });
   }
 
+  /** Asks only this server, and begins no session. Returns the outcome, and the fixed address if there is one. */
+  async tryPassword(server: TestServer, username: string, password: string): Promise<string> {
+    using router = this.#routerFor([this.#servers[this.#placeOf(server)]]);
+    const { outcome, reply } = await router.signIn(username, password);
+    const address = reply?.attributes['Framed-IP-Address'];
+    return typeof address === 'string' ? `${outcome} ${address}` : outcome;
+  }
+
   /** Returns the customer and the speed of each session. */
   readSpeeds(): string[] {
     return [...this.online].map(
@@ -84,13 +95,14 @@ export class Tower {
     return this.#servers[0].server === server ? 0 : 1;
   }
 
-  #takeAddress(): Both<StrictRouter> {
-    const [address, entries] = [this.#addresses.shift(), this.#servers.map(entryOf)];
+  #makeRouters(): Both<StrictRouter> {
+    return [this.#routerFor(this.#servers), this.#routerFor(this.#servers.toReversed())];
+  }
+
+  #routerFor(servers: readonly RadiusServer[]): StrictRouter {
+    const [address] = this.#addresses;
     if (address === undefined) throw new Error('The router has no further address.');
-    return [
-      new StrictRouter({ entries, secret: SECRET, address }),
-      new StrictRouter({ entries: entries.toReversed(), secret: SECRET, address }),
-    ];
+    return new StrictRouter({ entries: servers.map(entryOf), secret: SECRET, address });
   }
 
   async #send(server: TestServer, send: (router: StrictRouter) => Promise<boolean>): Promise<void> {
