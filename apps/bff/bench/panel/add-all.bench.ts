@@ -88,7 +88,12 @@ async function measure(rows: number): Promise<void> {
   }
   smallest ??= { rows, seconds };
   const isWhole = preview.result.every(({ next }) => next === null);
-  report({ what: `${what}: preview${isWhole ? '' : ', cut short'}`, unit: 's', samples: [preview.seconds], ...NO_GOAL });
+  report({
+    what: `${what}: preview${isWhole ? '' : ', cut short'}`,
+    unit: 's',
+    samples: [preview.seconds],
+    ...NO_GOAL,
+  });
   report({
     ...{ what: `${what}: longest gap of the event loop`, unit: 'ms', samples: [gap.wallMs] },
     goal: `under ${String(MAX_GAP_MS)} ms`,
@@ -122,7 +127,12 @@ async function measureEqualRows(): Promise<void> {
 async function addAll(split: Split, preview: boolean): Promise<AddAllResult[]> {
   const replies: AddAllResult[] = [];
   for (let after: number | null = 0; after !== null;) {
-    const reply: AddAllResult = await post(split, 'add-all', { preview, with_changes: true, with_questions: true, after });
+    const reply: AddAllResult = await post(split, 'add-all', {
+      preview,
+      with_changes: true,
+      with_questions: true,
+      after,
+    });
     replies.push(reply);
     after = preview ? null : reply.next;
   }

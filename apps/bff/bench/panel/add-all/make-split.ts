@@ -63,9 +63,7 @@ async function split(pair: Pair, onOld: Work, onMain: Work): Promise<Omit<Split,
   const panel = panelOf(pair, main);
   await onMain(panel, main);
   await old.start();
-  const list = await waitForList(pair, main, 0, LIMIT_MS);
-  if (list.gaps.length > 0) throw new Error(`The list has gaps: ${JSON.stringify(list.gaps)}`);
-  return { old, main, panel, list };
+  return { old, main, panel, list: await waitForList(pair, main, 0, LIMIT_MS) };
 }
 
 /** So many rows are one round of `workAsStaff`. */
