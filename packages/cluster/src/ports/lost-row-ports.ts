@@ -202,6 +202,8 @@ export interface Adding {
   readonly accounts: StaffAccounts;
   /** null: main has no such table, or the panel may not change it. */
   table(name: string): Promise<MainsTable | null>;
+  /** Does for many rows at once what `added`, `findOrigins` and `lockKeys` would do for each. That only saves time. */
+  readAhead(rows: readonly (Pick<StoredRow, 'entries' | 'requests'> & { readonly number: number })[]): Promise<void>;
   /** null: this row of the list was not added yet. */
   added(number: number): Promise<AddedRow | null>;
   /** Notes that the row was added, also in the audit log. */
@@ -212,7 +214,7 @@ export interface Adding {
   lockKeys(ids: readonly string[]): Promise<RequestKey[]>;
   /** Replaces a key with the same id. */
   storeKey(key: RequestKey): Promise<void>;
-  /** Counts the sessions that began at or after `since`, and were stored while main had no subscriber of this name. */
+  /** Counts, before the commit, the sessions that began at or after `since`, and were stored while main had no subscriber of this name. */
   countSessions(username: string, since: string): Promise<void>;
   /** Gives a session and its traffic to this subscriber, unless main has heard of it first. `isNew`: it was just inserted. */
   bindSession(radacctid: string, subscriber: SessionSubscriber, isNew: boolean): Promise<void>;
@@ -237,6 +239,10 @@ export interface AddedRowsPort extends Pick<Adding, 'findOrigins'> {
   countSettled(listIds: readonly string[]): Promise<number>;
   /** Returns those of the idempotency keys that main has. */
   findKeys(ids: readonly string[]): Promise<RequestKey[]>;
-  /** Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does. */
-  change<Result>(listId: string, work: (adding: Adding) => Promise<Result>): Promise<Result>;
+  /**
+   * Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does.
+   *
+   * @param call the transactions that name the same object read a table's description only once.
+   */
+  change<Result>(listId: string, work: (adding: Adding) => Promise<Result>, call?: object): Promise<Result>;
 }

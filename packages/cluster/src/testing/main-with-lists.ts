@@ -125,6 +125,7 @@ function addedRowsOf(world: World): AddedRowsPort {
       endSessions: async (id, _, password) => void world.endedSessions.push(`${id} ${password}`),
     },
     table: async (name) => tableOf(world, name),
+    readAhead: async () => undefined,
     added: async (number) => addedFrom(listId).find((row) => row.number === number) ?? null,
     record: async (row, deed) => void [world.added.push({ ...row, listId }), world.audit.push({ by: row.by, ...deed })],
     async giveUp(numbers, by, deed) {

@@ -56,6 +56,7 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
         reattachInvoices: notSimulated,
         renewedExpiry: notSimulated,
         table: (name) => ask(() => tableOf(world, name, begun, ask, changes)),
+        readAhead: () => Promise.resolve(),
         added: (number) => ask(() => addedFrom(begun, listId).find((row) => row.number === number) ?? null),
         record: (added) => ask(() => void additions.push({ listId, added, change: changes.pop() ?? null })),
       });

@@ -25,7 +25,7 @@ const ABANDONED_AFTER_MS = 600_000;
 /** A reader works on a batch without a break, and one row may have 200 kB. */
 const ROWS_AT_ONCE = 200;
 const MAX_BATCH_LENGTH = 200_000;
-const tableSchema = storedRowSchema.pick({ table: true });
+const TABLE = /^\{"table":"([^"\\]*)"/;
 const HEAD = { schema: lostRowListSchema, format: 1, what: 'a list of rows' };
 
 /** @throws Fault HOST_FAULT when the directory cannot be used. */
@@ -144,10 +144,11 @@ async function* readLines(path: string): AsyncGenerator<string> {
   if (rest !== '') yield rest;
 }
 
-/** Checking a row takes several times as long as parsing it, and most rows of a long list are sessions. */
+/** A row begins with its table. Most rows of a long list are of other tables, and parsing them would take most of the time. */
 function parseRow(line: string, table: string | undefined): StoredRow | null {
-  const row: unknown = JSON.parse(line);
-  return table === undefined || tableSchema.parse(row).table === table ? storedRowSchema.parse(row) : null;
+  if (table !== undefined && (TABLE.exec(line)?.[1] ?? table) !== table) return null;
+  const row = storedRowSchema.parse(JSON.parse(line));
+  return row.table === (table ?? row.table) ? row : null;
 }
 
 async function* readRows(

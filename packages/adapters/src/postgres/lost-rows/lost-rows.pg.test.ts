@@ -3,7 +3,7 @@ import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { Adding, FoundRows } from '@proxpanel/cluster/ports/lost-row-ports';
 import type { FoundRow, MainsVersion } from '@proxpanel/contracts/cluster/lost-rows';
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { segmentOf } from '../formats/wal-files.ts';
@@ -341,6 +341,46 @@ test('main’s row has its times as a list has them, and traffic counts for the 
     return added;
   });
   expect(await server.query('SELECT day::text FROM fup_counters')).toEqual([{ day: '2026-01-02' }]);
+});
+
+test('a transaction sees its own records, origins and keys, and saves them with its rows or not at all', async () => {
+  const { connections, server } = pair.secondary;
+  const [port, id, origin] = [createAddedRows(connections, String), crypto.randomUUID(), crypto.randomUUID()];
+  const key = { id: 'k', fingerprint: 'f', reply: '{"id": 7}', expires_at: '2040-01-01T00:00:00.000Z' };
+  const record = {
+    number: 3,
+    at: key.expires_at,
+    by: 'x',
+    new_key: { id: '7' },
+    missing_secrets: ['a'],
+    was_there: true as const,
+  };
+  const look = async (adding: Adding) => [
+    await adding.added(3),
+    await adding.findOrigins([origin]),
+    await adding.lockKeys(['k']),
+  ];
+  const noted = [record, new Map([[origin, '7']]), [key]];
+  const add = async (adding: Adding): Promise<void> => {
+    await adding.readAhead([{ number: 3, entries: [origin], requests: [key, null] }]);
+    expect(await look(adding)).toEqual([null, new Map(), []]);
+    const table = await adding.table('subscribers');
+    expect(await table?.lock({ username: 'c' })).toBeNull();
+    await expect(table?.insert({ id: '7', username: 'a' })).rejects.toMatchObject({ code: 'DUPLICATE' });
+    await table?.insert({ id: '7', username: 'c' });
+    expect(await table?.lock({ username: 'c' })).toMatchObject({ id: '7' });
+    await adding.record(record, { act: 'created', row: 'subscribers 7', changes: {} });
+    for (const rowId of ['7', '8']) await adding.noteOrigins('subscribers', rowId, [{ id: origin, requestKey: 'k' }]);
+    for (const reply of ['null', key.reply]) await adding.storeKey({ ...key, reply });
+    expect(await look(adding)).toEqual(noted);
+  };
+  const failure = new Error('The last row fails.');
+  await expect(port.change(id, (adding) => add(adding).then(() => Promise.reject(failure)))).rejects.toThrow();
+  await port.change(id, add);
+  expect(await port.change(id, look)).toEqual(noted);
+  // A later list finds the author of a change by this transaction.
+  const audited = `SELECT actor FROM audit_log JOIN cluster_journal ON xid::xid = audit_log.xmin WHERE origin = '${origin}'`;
+  expect(await server.query(audited)).toEqual([{ actor: 'x' }]);
 });
 
 test('added rows are all listed, in short statements', async () => {

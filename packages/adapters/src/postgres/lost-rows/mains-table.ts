@@ -38,6 +38,27 @@ interface Key {
   readonly columns: readonly (readonly [own: string, theirs: string])[];
 }
 
+interface Description {
+  readonly table: TableOnDisk;
+  readonly oid: string;
+  readonly keys: readonly Key[];
+  /** For each counted column, a number that its sequence has passed. */
+  readonly passed: Map<string, bigint>;
+}
+
+/** What earlier transactions have found out about each table. Reading the catalog takes as long as adding ten rows. */
+export type Catalog = Map<string, Description | null>;
+
+async function describe(transaction: Transaction, superuser: DatabasePool, name: string): Promise<Description | null> {
+  const table = (await readTables(superuser, [name]))[0];
+  if (table === undefined) return null;
+  const { oid } = onlyRow(
+    await superuser.query<{ oid: string }>('SELECT $1::regclass::oid::text AS oid', [table.sql_name]),
+  );
+  const facts = onlyRow(await transaction.query<{ may_change: boolean; keys: Key[] }>(FACTS_SQL, [oid]));
+  return facts.may_change ? { table, oid, keys: facts.keys, passed: new Map() } : null;
+}
+
 /**
  * Returns null if there is no such table, or if the role of the transaction may not change it.
  *
@@ -47,15 +68,12 @@ export async function openMainsTable(
   transaction: Transaction,
   superuser: DatabasePool,
   name: string,
-  open: OpenSealed,
+  { open, catalog }: { readonly open: OpenSealed; readonly catalog: Catalog },
 ): Promise<MainsTable | null> {
-  const table = (await readTables(superuser, [name]))[0];
-  if (table === undefined) return null;
-  const { oid } = onlyRow(
-    await superuser.query<{ oid: string }>('SELECT $1::regclass::oid::text AS oid', [table.sql_name]),
-  );
-  const facts = onlyRow(await transaction.query<{ may_change: boolean; keys: Key[] }>(FACTS_SQL, [oid]));
-  if (!facts.may_change) return null;
+  if (!catalog.has(name)) catalog.set(name, await describe(transaction, superuser, name));
+  const description = catalog.get(name);
+  if (description == null) return null;
+  const { table, oid, keys } = description;
   return {
     columns: table.columns.map((column) => ({
       ...column,
@@ -63,11 +81,11 @@ export async function openMainsTable(
       is_required: table.required.includes(column.name),
     })),
     references: table.references,
-    uniques: facts.keys.filter((key) => key.is_unique).map(({ columns }) => columns.map(([own]) => own)),
-    check: (row) => checkKeys(transaction, facts.keys, row),
+    uniques: keys.filter((key) => key.is_unique).map(({ columns }) => columns.map(([own]) => own)),
+    check: (row) => checkKeys(transaction, keys, row),
     checkRemoval: (key) => checkDependants(transaction, oid, key),
     ...lookupsOf(transaction, table, open),
-    ...statementsOf(transaction, superuser, table),
+    ...statementsOf(transaction, superuser, description),
   };
 }
 
@@ -103,25 +121,36 @@ async function checkDependants(transaction: Transaction, oid: string, key: RowVa
 function statementsOf(
   transaction: Transaction,
   superuser: DatabasePool,
-  table: TableOnDisk,
+  { table, passed }: Description,
 ): Pick<MainsTable, 'lock' | 'createdSince' | 'nextNumber' | 'insert' | 'update' | 'remove'> {
   const columnsIn = (row: RowValues) => table.columns.filter(({ name }) => Object.hasOwn(row, name));
   const valuesIn = (row: RowValues) => columnsIn(row).map(({ name }) => row[name]);
   const equals = (row: RowValues, first = 1): string[] =>
     columnsIn(row).map(({ name }, index) => `${pg.escapeIdentifier(name)} = $${String(first + index)}`);
   const where = (key: RowValues): string => `WHERE ${equals(key).join(' AND ')}`;
+  // A new row's name is looked up twice. A row that is missing has no lock, so a second look would prove no more.
+  const missing = new Set<string>();
   const run = async (text: string, values: readonly unknown[]): Promise<void> => {
+    missing.clear();
     await transaction.query('SAVEPOINT one_row');
     await transaction.query(text, values).catch(async (error: unknown) => {
       const refusal = refusalOf(error);
-      await transaction.query('ROLLBACK TO one_row');
+      await transaction.query('ROLLBACK TO one_row; RELEASE one_row');
       throw refusal;
     });
     await transaction.query('RELEASE one_row');
   };
+  const passNumber = async (column: string, number: string | null): Promise<void> => {
+    const known = passed.get(column);
+    if (number === null || (known !== undefined && BigInt(number) <= known)) return;
+    const values = [table.sql_name, column, number];
+    const found = await superuser.query<{ passed: string }>(PASS_NUMBER_SQL, values, { name: 'pass_number' });
+    passed.set(column, BigInt(onlyRow(found).passed));
+  };
   let isInUtc = false;
   return {
     async lock(key, hide = () => '') {
+      if (missing.has(JSON.stringify(key))) return null;
       // A list has its times in UTC.
       if (!isInUtc) await transaction.query("SET LOCAL timezone = 'UTC'");
       isInUtc = true;
@@ -129,6 +158,7 @@ function statementsOf(
         `SELECT ${valuesSql(table, 'mains')} AS values FROM ONLY ${table.sql_name} AS mains ${where(key)} FOR UPDATE`,
         valuesIn(key),
       );
+      if (found === undefined) missing.add(JSON.stringify(key));
       return found === undefined ? null : namedValues(table, found.values, hide).row;
     },
     async createdSince(row, { column, at, xid }) {
@@ -144,7 +174,9 @@ function statementsOf(
     },
     async nextNumber(column) {
       const sql = 'SELECT nextval(pg_get_serial_sequence($1, $2))::text AS number';
-      return onlyRow(await superuser.query<{ number: string }>(sql, [table.sql_name, column])).number;
+      const { number } = onlyRow(await superuser.query<{ number: string }>(sql, [table.sql_name, column]));
+      passed.set(column, BigInt(number));
+      return number;
     },
     async insert(row) {
       const columns = columnsIn(row);
@@ -152,7 +184,7 @@ function statementsOf(
       const places = columns.map((_, index) => `$${String(index + 1)}`).join(', ');
       await run(`INSERT INTO ${table.sql_name} (${names}) OVERRIDING SYSTEM VALUE VALUES (${places})`, valuesIn(row));
       for (const { name, is_counted: isCounted } of columns) {
-        if (isCounted) await superuser.query(PASS_NUMBER_SQL, [table.sql_name, name, row[name]]);
+        if (isCounted) await passNumber(name, row[name] ?? null);
       }
     },
     update(key, row) {
@@ -169,7 +201,8 @@ function statementsOf(
  */
 export const PASS_NUMBER_SQL = `
   SELECT CASE WHEN missing > 100000 THEN setval(sequence, $3::bigint)
-              ELSE cardinality(ARRAY(SELECT nextval(sequence) FROM generate_series(1, missing))) END
+              ELSE cardinality(ARRAY(SELECT nextval(sequence) FROM generate_series(1, missing))) END,
+         ($3::bigint - least(missing, 0))::text AS passed
     FROM (SELECT pg_get_serial_sequence($1, $2)::regclass AS sequence) AS found,
          LATERAL (SELECT $3::bigint - coalesce(pg_sequence_last_value(sequence), 0) AS missing) AS gap`;
 

@@ -23,15 +23,28 @@ const HEARD_ON = dayOf('coalesce(acctupdatetime, acctstoptime, now())');
  */
 const UNCOUNTED_SQL = `
   SELECT radacctid FROM radacct LEFT JOIN cluster_sessions AS bound USING (radacctid), subscribers
-   WHERE subscribers.id = $1 AND radacct.username = ANY ($2) AND acctstarttime > $3::timestamptz - interval '2 days'
+   WHERE subscribers.id = $1 AND radacct.radacctid = ANY ($2) AND acctstarttime > $3::timestamptz - interval '2 days'
      AND received_at - coalesce(acctsessiontime, 0) * interval '1 second' > $3::timestamptz - interval '1 minute'
      AND (bound.subscriber_id IS NULL AND radacct.username = subscribers.username
        OR ${isSubscriberOf('bound')} AND subscribers.created_at = $3 AND NOT EXISTS (SELECT FROM fup_counters WHERE subscriber_id = $1))
      FOR NO KEY UPDATE OF radacct`;
 
 const NAMES_SQL = `
-  SELECT id::text, created_at::text, $1::text || ARRAY(SELECT username FROM cluster_former_names WHERE subscriber_id = id) AS names
-    FROM subscribers WHERE username = $1`;
+  SELECT id::text, created_at::text, since, username || ARRAY(SELECT username FROM cluster_former_names WHERE subscriber_id = id) AS names
+    FROM unnest($1::text[], $2::text[]) AS given (name, since) JOIN subscribers ON username = name`;
+
+interface Named {
+  readonly id: string;
+  readonly created_at: string;
+  readonly since: string;
+  readonly names: readonly string[];
+}
+
+/** Most new subscribers have no session on main, and then need no statement of their own. */
+const SESSIONS_SQL = `
+  SELECT radacctid::text, username FROM radacct
+   WHERE username = ANY ($1) AND acctstarttime > (SELECT min(since) FROM unnest($2::timestamptz[]) AS since) - interval '2 days'
+   UNION SELECT radacctid::text, username FROM radacct WHERE username = ANY ($1) AND acctstoptime IS NULL`;
 
 /** Has a row if the session must go to the other server's subscriber. Of two servers, the one that heard of it first knows who signed in. */
 const MISBOUND_SQL = `
@@ -87,23 +100,37 @@ export async function readSessionSubscribers(
   return new Map(rows.map(({ radacctid, ...subscriber }) => [radacctid, subscriber]));
 }
 
-export function sessionsIn(
-  transaction: Transaction,
-): Pick<Adding, 'countSessions' | 'bindSession' | 'findMovedSession'> {
+/** @param sinces for each subscriber's name, the time from which its sessions count. */
+async function countSessions(transaction: Transaction, sinces: ReadonlyMap<string, string>): Promise<void> {
+  if (sinces.size === 0) return;
+  const subscribers = await transaction.query<Named>(NAMES_SQL, [[...sinces.keys()], [...sinces.values()]]);
+  const values = [subscribers.flatMap(({ names }) => names), [...sinces.values()]];
+  const sessions = await transaction.query<{ radacctid: string; username: string }>(SESSIONS_SQL, values);
+  for (const { id, created_at: createdAt, since, names } of subscribers) {
+    const named = sessions.filter(({ username }) => names.includes(username)).map(({ radacctid }) => radacctid);
+    if (named.length === 0) continue;
+    const uncounted = await transaction.query<{ radacctid: number }>(UNCOUNTED_SQL, [id, named, since]);
+    const ids = uncounted.map(({ radacctid }) => radacctid);
+    if (ids.length > 0) await transaction.query(COUNT_SQL, [ids, id, createdAt, null]);
+    await transaction.query(
+      'SELECT FROM radacct WHERE acctstoptime IS NULL AND username = ANY ($1) FOR NO KEY UPDATE',
+      [names],
+    );
+    await transaction.query(OPEN_SQL, [id]);
+  }
+}
+
+/** `countSessions` only notes the name. Call `countNotedSessions` before the commit. */
+export function sessionsIn(transaction: Transaction): Pick<
+  Adding,
+  'countSessions' | 'bindSession' | 'findMovedSession'
+> & {
+  readonly countNotedSessions: () => Promise<void>;
+} {
+  const noted = new Map<string, string>();
   return {
-    async countSessions(username, since) {
-      const found = await transaction.query<{ id: string; created_at: string; names: string[] }>(NAMES_SQL, [username]);
-      for (const { id, created_at: createdAt, names } of found) {
-        const sessions = await transaction.query<{ radacctid: number }>(UNCOUNTED_SQL, [id, names, since]);
-        const ids = sessions.map(({ radacctid }) => radacctid);
-        if (ids.length > 0) await transaction.query(COUNT_SQL, [ids, id, createdAt, null]);
-        await transaction.query(
-          'SELECT FROM radacct WHERE acctstoptime IS NULL AND username = ANY ($1) FOR NO KEY UPDATE',
-          [names],
-        );
-        await transaction.query(OPEN_SQL, [id]);
-      }
-    },
+    countSessions: (username, since) => Promise.resolve(void noted.set(username, since)),
+    countNotedSessions: () => countSessions(transaction, noted),
     async bindSession(radacctid, { id, created_at: createdAt, first_seconds: firstSeconds }, isNew) {
       const [found] = await transaction.query<Misbound>(MISBOUND_SQL, [radacctid, id, createdAt, firstSeconds, isNew]);
       if (found === undefined) return;

@@ -3,58 +3,30 @@
  * server, and somebody else's trigger may run. The table `added_rows` is written in the same transaction, so no row is added twice.
  */
 import { CompiledQuery } from 'kysely';
-import type { AddedRow, RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
-import type { AddedRowsPort, Adding, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
+import type { RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
+import type { AddedRowsPort, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import { renewedExpiry, type Validity } from '@proxpanel/contracts/panel/renewed-expiry';
 import { givenTimeSchema } from '@proxpanel/contracts/primitives';
-import type { AuditedAct } from '@proxpanel/panel/ports';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 import type { Connections } from '../connections/connection.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
 import { detachedInvoicesSql } from '../journal/deletions.ts';
-import { originsIn } from '../journal/origins.ts';
+import { findOrigins } from '../journal/origins.ts';
 import type { OpenSealed } from '../lost-rows/mains-lookups.ts';
-import { openMainsTable } from '../lost-rows/mains-table.ts';
-import { KEY_COLUMNS } from '../lost-rows/read-writers.ts';
+import { openMainsTable, type Catalog } from '../lost-rows/mains-table.ts';
 import { sessionsIn } from '../lost-rows/session-subscribers.ts';
 import { accountsIn } from './added-accounts.ts';
 import { withAuditRow } from './audit.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
-import { lockKey } from './idempotency-keys.ts';
+import { ADDED_SQL, asAddedRow, KEYS_SQL, recordsIn, type StoredAddition } from './row-records.ts';
 
 /** Advisory-lock key; it must be unique among our locks. */
 const ADDING_LOCK = 7_220_007;
-/** The tables of an older main lack `was_there` and `had_conflict`. */
-const ADDED_SQL = `
-  SELECT number, at, actor AS "by", new_key, missing_secrets, to_jsonb(added_rows) -> 'was_there' = 'true' AS was_there,
-         to_jsonb(added_rows) -> 'had_conflict' = 'true' AS had_conflict
-    FROM added_rows WHERE list_id = $1`;
 const GIVEN_UP_SQL = 'SELECT number FROM cluster_given_up_rows WHERE list_id = $1';
-const KEYS_SQL = `SELECT ${KEY_COLUMNS} FROM idempotency_keys WHERE id = ANY ($1)`;
-const STORE_KEY_SQL = `
-  INSERT INTO idempotency_keys (id, fingerprint, reply, expires_at) VALUES ($1, $2, $3, $4)
-  ON CONFLICT (id) DO UPDATE SET fingerprint = excluded.fingerprint, reply = excluded.reply, expires_at = excluded.expires_at`;
 const REATTACH_SQL = `
   UPDATE invoices SET subscriber_id = owner FROM (${detachedInvoicesSql('$1')}) AS detached WHERE id = invoice_id AND subscriber_id IS NULL`;
 /** All rows of a list may take longer than a statement has. */
 const ROWS_AT_ONCE = 5_000;
-const actions = {
-  created: 'create',
-  changed: 'change',
-  deleted: 'remove',
-  already_there: 'match',
-  resolved: 'resolve',
-} as const;
-
-const FLAGS = ['was_there', 'had_conflict'] as const;
-type Flag = (typeof FLAGS)[number];
-type StoredAddition = Omit<AddedRow, Flag> & Readonly<Record<Flag, boolean | null>>;
-
-const asAddedRow = ({ was_there: wasThere, had_conflict: hadConflict, ...row }: StoredAddition): AddedRow => ({
-  ...row,
-  ...(wasThere === true ? { was_there: true } : {}),
-  ...(hadConflict === true ? { had_conflict: true } : {}),
-});
 
 export function createAddedRows(
   { panel, cluster }: Pick<Connections, 'panel' | 'cluster'>,
@@ -72,6 +44,7 @@ export function createAddedRows(
     const sql = `SELECT count(*)::int AS count FROM ${table} WHERE list_id = ANY ($1)`;
     return onlyRow(await unlessTableMissing(panel.query<{ count: number }>(sql, [listIds]), [{ count: 0 }])).count;
   };
+  const catalogs = new WeakMap<object, Catalog>();
   return {
     async *list(listId) {
       for await (const row of inPages<StoredAddition>(ADDED_SQL, listId)) yield asAddedRow(row);
@@ -84,28 +57,30 @@ export function createAddedRows(
     countSettled: async (listIds) =>
       (await countIn('added_rows', listIds)) + (await countIn('cluster_given_up_rows', listIds)),
     findKeys: (ids) => panel.query<RequestKey>(KEYS_SQL, [ids]),
-    findOrigins: originsIn(panel).findOrigins,
-    change: (listId, work) =>
+    findOrigins: (ids) => findOrigins(panel, ids),
+    change: (listId, work, call = {}) =>
       withAuditRow(panel, async (db, audit) => {
         const query: Session['query'] = async <Row extends object>(text: string, values: readonly unknown[] = []) =>
           (await db.executeQuery<Row>(CompiledQuery.raw(text, [...values]))).rows;
         await query('SELECT pg_advisory_xact_lock($1)', [ADDING_LOCK]);
         const tables = new Map<string, MainsTable | null>();
-        return work({
+        const catalog: Catalog = catalogs.get(call) ?? new Map();
+        catalogs.set(call, catalog);
+        const { save, ...records } = recordsIn({ query }, db, audit, listId);
+        const { countNotedSessions, ...sessions } = sessionsIn({ query });
+        const result = await work({
           accounts: accountsIn(db, () => panel.clock.nowMs()),
-          ...originsIn({ query }),
-          ...sessionsIn({ query }),
-          ...outcomesOf(listId, query, audit),
+          ...records,
+          ...sessions,
           async table(name) {
-            if (!tables.has(name)) tables.set(name, await openMainsTable({ query }, cluster, name, open));
+            if (!tables.has(name)) tables.set(name, await openMainsTable({ query }, cluster, name, { open, catalog }));
             return tables.get(name) ?? null;
           },
-          async lockKeys(ids) {
-            for (const id of ids) await lockKey(db, id);
-            return query<RequestKey>(KEYS_SQL, [ids]);
-          },
-          async storeKey({ id, fingerprint, reply, expires_at: expiresAt }) {
-            await query(STORE_KEY_SQL, [id, fingerprint, reply, expiresAt]);
+          async giveUp(numbers, actor, { row, changes }) {
+            const sql = 'INSERT INTO cluster_given_up_rows SELECT $1, unnest($2::integer[]) ON CONFLICT DO NOTHING';
+            for (let start = 0; start < numbers.length; start += ROWS_AT_ONCE)
+              await query(sql, [listId, numbers.slice(start, start + ROWS_AT_ONCE)]);
+            await audit({ actor, action: 'give_up', entity: 'lost_row', entityId: row, changes });
           },
           async reattachInvoices(subscriberId) {
             await query(REATTACH_SQL, [[subscriberId]]);
@@ -120,35 +95,9 @@ export function createAddedRows(
             return givenTimeSchema.safeParse(at).success ? at : null;
           },
         });
+        await save();
+        await countNotedSessions();
+        return result;
       }),
-  };
-}
-
-function outcomesOf(
-  listId: string,
-  query: Session['query'],
-  audit: (act: AuditedAct) => Promise<void>,
-): Pick<Adding, 'added' | 'record' | 'giveUp'> {
-  return {
-    async added(number) {
-      const [row] = await query<StoredAddition>(`${ADDED_SQL} AND number = $2`, [listId, number]);
-      return row === undefined ? null : asAddedRow(row);
-    },
-    async record({ number, at, by, new_key: newKey, missing_secrets: secrets, ...flags }, deed) {
-      await query(
-        'INSERT INTO added_rows (list_id, number, at, actor, new_key, missing_secrets) VALUES ($1, $2, $3, $4, $5, $6)',
-        [listId, number, at, by, newKey, secrets],
-      );
-      for (const flag of FLAGS.filter((each) => flags[each] === true))
-        await query(`UPDATE added_rows SET ${flag} = true WHERE list_id = $1 AND number = $2`, [listId, number]);
-      const { act, row, changes } = deed;
-      await audit({ actor: by, action: actions[act], entity: 'lost_row', entityId: row, changes });
-    },
-    async giveUp(numbers, actor, { row, changes }) {
-      const sql = 'INSERT INTO cluster_given_up_rows SELECT $1, unnest($2::integer[]) ON CONFLICT DO NOTHING';
-      for (let start = 0; start < numbers.length; start += ROWS_AT_ONCE)
-        await query(sql, [listId, numbers.slice(start, start + ROWS_AT_ONCE)]);
-      await audit({ actor, action: 'give_up', entity: 'lost_row', entityId: row, changes });
-    },
   };
 }

@@ -13,6 +13,8 @@ import { withPendingKey } from './idempotency-keys.ts';
 import { outcomeUnknown } from '../connections/outcome-unknown.ts';
 
 export type Changing = Transaction<Tables>;
+/** Writes one row of the audit log for each act. */
+export type Audit = (...acts: AuditedAct[]) => Promise<void>;
 
 /**
  * Runs `work` and writes its row of the audit log and its idempotency key in one transaction. So all are saved, or none.
@@ -21,20 +23,20 @@ export type Changing = Transaction<Tables>;
  */
 export async function withAuditRow<Result>(
   panel: DatabasePool,
-  work: (db: Changing, audit: (act: AuditedAct) => Promise<void>) => Promise<Result>,
+  work: (db: Changing, audit: Audit) => Promise<Result>,
   isLost?: Parameters<typeof withPendingKey>[2],
 ): Promise<Result> {
   const address = callerAddress.getStore();
   let committing = false;
   const run = async (db: Changing): Promise<Result> => {
     let from: { address?: string } | undefined;
-    const audit = async ({ actor, action, entity, entityId, changes }: AuditedAct): Promise<void> => {
-      const values = { actor, action, entity, entity_id: String(entityId), changes: JSON.stringify(changes) };
+    const audit: Audit = async (...acts) => {
       from ??= address !== undefined && (await hasAddresses(db)) ? { address } : {};
-      await db
-        .insertInto('audit_log')
-        .values({ ...values, ...from })
-        .execute();
+      const rows = acts.map(({ actor, action, entity, entityId, changes }) => ({
+        ...{ actor, action, entity, entity_id: String(entityId), changes: JSON.stringify(changes) },
+        ...from,
+      }));
+      await db.insertInto('audit_log').values(rows).execute();
     };
     const result = await withPendingKey(db, () => work(db, audit), isLost);
     committing = true;

@@ -28,7 +28,7 @@ export async function withPendingKey<Result>(
 ): Promise<Result> {
   const key = pendingKey.getStore();
   if (key === undefined) return work();
-  await lockKey(db, key.id);
+  await lockKeys(db, [key.id]);
   const { rows } = await sql<{ same: boolean }>`SELECT fingerprint = ${key.fingerprint} AS same
     FROM idempotency_keys WHERE id = ${key.id} AND expires_at > now()`.execute(db);
   const [used] = rows;
@@ -48,10 +48,10 @@ export async function withPendingKey<Result>(
   return result;
 }
 
-/** Waits for a running write with this key. That includes its commit's wait for a synchronous standby. */
-export async function lockKey(db: Db, id: string): Promise<void> {
+/** Waits for running writes with these keys. That includes a commit's wait for a synchronous standby. */
+export async function lockKeys(db: Db, ids: readonly string[]): Promise<void> {
   try {
-    await sql`SELECT pg_advisory_xact_lock(hashtextextended(${id}, 0))`.execute(db);
+    await sql`SELECT pg_advisory_xact_lock(hashtextextended(id, 0)) FROM unnest(${ids}::text[]) AS id`.execute(db);
   } catch (error) {
     if (sqlState(error) !== QUERY_CANCELED) throw error;
     throw outcomeUnknown(new Fault('BUSY', 'An earlier request with this Idempotency-Key is still running.'));
@@ -82,7 +82,7 @@ async function untilReady(panel: DatabasePool): Promise<void> {
 async function confirm(panel: DatabasePool, id: string): Promise<StoredKey | null> {
   let stored: StoredKey | undefined;
   const rewrite = async (db: Db): Promise<void> => {
-    await lockKey(db, id);
+    await lockKeys(db, [id]);
     const { rows } = await sql<StoredKey>`UPDATE idempotency_keys SET fingerprint = fingerprint
       WHERE id = ${id} AND expires_at > now() RETURNING fingerprint, reply`.execute(db);
     [stored] = rows;

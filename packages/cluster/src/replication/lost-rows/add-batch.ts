@@ -3,6 +3,7 @@ import { BUSINESS_TABLES, type AddAllResult, type AddedRow } from '@proxpanel/co
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import type { Adding } from '../../ports/lost-row-ports.ts';
 import { addRow } from './add-lost-row.ts';
 import { withAdded } from './added-elsewhere.ts';
 import { mergeRadiusRow } from './merge-radius-row.ts';
@@ -42,13 +43,17 @@ export async function addBatch(
   const { context, list, known, claimed } = run.task;
   requireWrites(context);
   if (rows.length === 0) return;
-  await claimed.load(name);
   // A session that was merged from an earlier list may have grown since.
   if (step === 'merge') for (const { number } of rows) known.delete(number);
-  await context.addedRows.change(list.id, async (own) => {
+  const earlier = await claimed.load(name);
+  const open = rows.filter(({ number }) => !known.has(number) && !earlier.has(number));
+  if (open.length === 0) return;
+  const addEach = async (transaction: Adding): Promise<void> => {
+    const own = withAdded(transaction, earlier);
     const adding = isPreview ? previewOf(own, known) : withAdded(own, known);
     const table = await requireTable(adding, name);
-    for (const row of rows) {
+    await adding.readAhead(open);
+    for (const row of open) {
       if ((await adding.added(row.number)) !== null) continue;
       const task = { ...run.task, adding, table, row };
       try {
@@ -57,13 +62,16 @@ export async function addBatch(
           ? recordRow(task, await mergeRadiusRow(task), actor)
           : addRow(task, { ...answerFor?.(row.number), with_new_key: step === 'new_key' }, actor));
         noteAdded(run, row, added, step);
+        // Its second turn and its dependants then need no query. If the commit fails, the call ends.
+        if (!isPreview && step !== 'merge') known.set(row.number, added);
       } catch (error) {
         if (!isRefusal(error)) throw error;
         reserveTwin(result, task, error);
         if (step !== 'own_key') await noteSkipped(result, task, error);
       }
     }
-  });
+  };
+  await context.addedRows.change(list.id, addEach, run.task);
 }
 
 function noteAdded({ result, isPreview }: Run, { table, act, old }: ListedRow, added: AddedRow, step: Batch['step']) {

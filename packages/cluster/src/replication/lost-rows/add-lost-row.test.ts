@@ -88,6 +88,7 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
   };
   const adding: Omit<Adding, 'accounts'> = {
     table: (name) => Promise.resolve(tableOf(name)),
+    readAhead: async () => undefined,
     added: (number) => Promise.resolve(added.get(number) ?? null),
     record: (row, deed) => Promise.resolve(void [added.set(row.number, row), deeds.push(deed)]),
     giveUp: () => write('give up'),
@@ -108,7 +109,10 @@ function aMain(listed: LostRow[], stored: Record<string, RowValues[]> = {}, head
     seal: { prove: (_: string, text: string) => text },
     clock: { nowMs: () => Date.parse(AT), timeout: () => new AbortController().signal },
     random: { uuid: () => 'a3f0c1de-0000-4000-8000-000000000009' },
-    lostRowFiles: { list: () => [{ id: 'list', tables: [], ...head }], rows: () => listed.map((row) => [row]) },
+    lostRowFiles: {
+      list: () => [{ id: 'list', tables: listed.map(({ table }) => ({ name: table, columns: [] })), ...head }],
+      rows: () => listed.map((row) => [row]),
+    },
     addedRows: {
       change: (_: string, work: (own: typeof adding) => unknown) => work(adding),
       list: () => Readable.from([]),

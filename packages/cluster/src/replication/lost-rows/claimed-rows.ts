@@ -29,8 +29,11 @@ export function paymentOf(table: string, row: RowValues): { values: RowValues; t
 type Claimant = Pick<NumberedRow, 'table' | 'number'>;
 
 export interface ClaimedRows {
-  /** Reads the list once, if this table can have duplicates. Call it before the transaction, whose locks must not wait for that. */
-  load(table: string): Promise<void>;
+  /**
+   * Reads the list once, if this table can have duplicates. Call it before the transaction, whose locks must not wait for that.
+   * Returns the rows of all tables that it has found added, by number.
+   */
+  load(table: string): Promise<ReadonlyMap<number, AddedRow>>;
   add(row: NumberedRow, added: AddedRow): void;
   /** Keeps main's row for this one until the call ends, because an admin will be asked about the two. */
   reserve(row: Claimant, id: string): void;
@@ -42,28 +45,29 @@ const mayHaveDuplicates = (table: string): boolean => TIME_COLUMNS.has(table) ||
 
 export function createClaimedRows(context: ReplicationContext, list: LostRowList): ClaimedRows {
   const claims = new Map<string, number>();
-  const loads = new Map<string, Promise<void>>();
+  const loads = new Map<string, ReturnType<typeof readAdded>>();
   let earlier: ReturnType<typeof readAdded> | undefined;
   const reserve: ClaimedRows['reserve'] = ({ table, number }, id) => void claims.set(`${table} ${id}`, number);
   const add: ClaimedRows['add'] = (row, { new_key: newKey }) => {
     if (row.act === 'created' && mayHaveDuplicates(row.table)) reserve(row, String((newKey ?? row.old)?.['id']));
   };
-  const addEarlier = async (table: string): Promise<void> => {
+  const addEarlier = async (table: string): ReturnType<typeof readAdded> => {
     const added = await (earlier ??= readAdded(context, list));
-    if (added.size === 0) return;
+    if (added.size === 0) return added;
     for await (const rows of rowsOf(context, list, table)) {
       for (const row of rows) {
         const found = added.get(row.number);
         if (found !== undefined) add(row, found);
       }
     }
+    return added;
   };
   return {
     add,
     reserve,
     async load(table) {
       if (mayHaveDuplicates(table) && !loads.has(table)) loads.set(table, addEarlier(table));
-      await loads.get(table);
+      return (await loads.get(table)) ?? new Map();
     },
     rivalOf({ table, number }, id) {
       const claimant = claims.get(`${table} ${id}`);

@@ -174,7 +174,11 @@ test('a list that is longer than what Add all holds in memory is added whole, ol
   const id = main.receive(ids.map((each) => created('radpostauth', { id: each })));
   const numbers: number[] = [];
   main.context.addedRows.change = (_, work) =>
-    work({ table: async () => ({}), added: async (number: number) => numbers.push(number) } as never);
+    work({
+      table: async () => ({}),
+      readAhead: async () => undefined,
+      added: async (number: number) => numbers.push(number),
+    } as never);
   await main.addAll(id);
   const oldestFirst = ids.map(Number).toReversed();
   expect(numbers).toEqual([...oldestFirst, ...oldestFirst]);

@@ -14,6 +14,7 @@ export function previewOf(adding: Adding, added: Map<number, AddedRow>): Adding 
   const nothing = (): Promise<void> => Promise.resolve();
   return {
     accounts: { ...adding.accounts, revoke: nothing, endSessions: nothing },
+    readAhead: (rows) => adding.readAhead(rows),
     lockKeys: (ids) => adding.lockKeys(ids),
     findMovedSession: (row) => adding.findMovedSession(row),
     findOrigins: (ids) => adding.findOrigins(ids),

@@ -22,7 +22,7 @@ export function createRowIndex(context: ReplicationContext, list: LostRowList): 
     return index;
   };
   return async (table, values, state) => {
-    if (Object.values(values).includes(null)) return undefined;
+    if (Object.values(values).includes(null) || !list.tables.some(({ name }) => name === table)) return undefined;
     const kind = JSON.stringify([table, Object.keys(values), state]);
     const index = indexes.get(kind) ?? (await build(table, Object.keys(values), state === 'deleted'));
     indexes.set(kind, index);

@@ -23,7 +23,9 @@ export async function settleRepeats(context: ReplicationContext, list: LostRowLi
       await context.addedRows.change(list.id, async (own) => {
         const [adding, table] = [withAdded(own, task.known), await own.table(name)];
         if (table === null) return;
-        for (const row of rows.slice(start, start + BATCH_ROWS)) await settle({ ...task, adding, table, row });
+        const batch = rows.slice(start, start + BATCH_ROWS);
+        await adding.readAhead(batch);
+        for (const row of batch) await settle({ ...task, adding, table, row });
       });
     }
   }
