@@ -117,14 +117,19 @@ function acknowledgedWal(view: CandidateView): { readonly lackingBytes: number }
   return isNewer || lackingBytes <= UNFINISHED_RECORD_BYTES ? null : { lackingBytes };
 }
 
+/** Main may still reach an arbiter that is silent here, and may have changed the record to go on alone. */
+function isRecordCurrent({ arbiter }: CandidateView): boolean {
+  return arbiter?.silent === false;
+}
+
 /** Returns whether `sync` proves that this server has every commit that main has confirmed to a client. */
 export function hasEveryCommit(view: CandidateView): boolean {
-  return acknowledgedWal(view)?.lackingBytes === 0;
+  return isRecordCurrent(view) && acknowledgedWal(view)?.lackingBytes === 0;
 }
 
 /** Returns whether the arbiter's record says that commits waited for this server, and no acknowledged WAL is known to be missing. */
 export function isSyncInForce(view: CandidateView): boolean {
-  return isSynchronous(view) && (acknowledgedWal(view)?.lackingBytes ?? 0) === 0;
+  return isRecordCurrent(view) && isSynchronous(view) && (acknowledgedWal(view)?.lackingBytes ?? 0) === 0;
 }
 
 /** WAL can be lost if the machine was set back to an older snapshot, or if its disk lost writes. */

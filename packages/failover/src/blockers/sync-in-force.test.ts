@@ -1,7 +1,7 @@
 /** A failover skips no invoice numbers if `sync` was in force (docs/failover.md#invoice-numbers). */
 import { expect, test } from 'vitest';
 import { candidateView, MAINS_END } from '../testing/test-observation.ts';
-import { isSyncInForce } from './data-blockers.ts';
+import { hasEveryCommit, isSyncInForce } from './data-blockers.ts';
 
 test.each([
   ['names this server', 'sync', [2], MAINS_END, true],
@@ -12,4 +12,10 @@ test.each([
 ] as const)('the arbiter’s record %s', (_, state, nodeIds, acknowledgedLsn, expected) => {
   const arbiter = { durability: { state, nodeIds }, acknowledgedLsn };
   expect(isSyncInForce(candidateView({ policy: { durability: 'sync' }, arbiter }))).toBe(expected);
+});
+
+test.each([false, true])('the last record of a silent arbiter proves nothing (silent: %s)', (silent) => {
+  const arbiter = { silent, durability: { state: 'sync', nodeIds: [2] }, acknowledgedLsn: MAINS_END } as const;
+  const view = candidateView({ policy: { durability: 'sync' }, arbiter });
+  expect([isSyncInForce(view), hasEveryCommit(view)]).toEqual([!silent, !silent]);
 });
