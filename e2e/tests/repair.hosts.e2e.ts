@@ -357,17 +357,13 @@ test.describe('with interruptions', () => {
 
     await expect(page.getByText('Some of these rows may be on Tripoli already')).toHaveCount(0);
     // The invoice comes last, so this lock holds "Add all" after the subscribers. Ending its statement ends the call.
-    const holder = tripoli.postgres.query('BEGIN; LOCK invoices; SELECT pg_sleep(200) AS holding').catch(() => []);
-    const sleeping = "SELECT pid FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
-    await expect.poll(() => tripoli.postgres.query(sleeping)).toHaveLength(1);
+    const unlock = await tripoli.postgres.holdLocks('LOCK invoices');
     await button(page, 'Add all').click();
     await expect(page.getByRole('progressbar')).toHaveAttribute('aria-valuetext', '1,001 of 1,002');
     await page.reload();
     await expect(page.getByText('On Tripoli so far: 1,001. Left: 1.')).toBeVisible();
-    await tripoli.postgres.query(`
-      SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event_type = 'Lock';
-      SELECT pg_terminate_backend(pid) FROM (${sleeping}) AS holder`);
-    await holder;
+    await tripoli.postgres.query("SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
+    await unlock();
     await button(page, 'Add all').click();
     await expectStep(page, 'Rejoin Beirut');
     expect(await tripoli.postgres.query('SELECT FROM subscribers')).toHaveLength(3 + 1_001);

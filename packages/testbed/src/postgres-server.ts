@@ -179,6 +179,11 @@ export class PostgresServer {
     return this.#connections.query<Row>(sql, params, { database, timeoutMs });
   }
 
+  /** Keeps the locks that `sql` takes, until the returned function rolls its transaction back. */
+  holdLocks(sql: string): Promise<() => Promise<void>> {
+    return this.#connections.hold(sql, { database: 'proxpanel', timeoutMs: 20_000 });
+  }
+
   /** Returns `pg_is_in_recovery()`, which is true on a standby. */
   async isInRecovery(): Promise<boolean> {
     const [row] = await this.query<{ in_recovery: boolean }>('SELECT pg_is_in_recovery() AS in_recovery', [], {

@@ -66,6 +66,18 @@ export class QueryConnections {
     return this.#use<Row>(fresh, shares ? idle : undefined, sql, params);
   }
 
+  /** Runs SQL in a transaction that stays open until the returned function is called. */
+  async hold(sql: string, { database, timeoutMs }: QueryScope): Promise<() => Promise<void>> {
+    const connection = await this.#connect(database, timeoutMs);
+    try {
+      await connection.client.query(`BEGIN; ${sql}`);
+    } catch (error) {
+      await end(connection);
+      throw error;
+    }
+    return () => end(connection);
+  }
+
   /** Closes all idle connections. */
   close(): void {
     this.#closed = true;

@@ -1,4 +1,3 @@
-import pg from 'pg';
 import { expect } from 'vitest';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -8,10 +7,8 @@ import { readNodeFile } from './panel-status.ts';
 export async function failHalfWay(main: TestServer, joining: TestServer, join: () => Promise<unknown>): Promise<void> {
   const countPeers = (): number => readNodeFile(main).membership?.peers.length ?? 0;
   const before = countPeers();
-  const client = new pg.Client({ connectionString: main.postgres.url() });
-  await client.connect();
+  const unlock = await main.postgres.holdLocks('LOCK TABLE cluster_nodes IN SHARE MODE');
   try {
-    await client.query('BEGIN; LOCK TABLE cluster_nodes IN SHARE MODE');
     // The panel is killed, so the call fails.
     const reply = join().catch(() => null);
     const waiting = `SELECT FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND query ~* 'INSERT INTO .cluster_nodes'`;
@@ -19,7 +16,7 @@ export async function failHalfWay(main: TestServer, joining: TestServer, join: (
     await joining.bff.kill();
     expect(await reply).toBeNull();
   } finally {
-    await client.end();
+    await unlock();
   }
   await waitFor(() => countPeers() > before, { describe: 'main to list the server' });
 }
