@@ -5,9 +5,11 @@ import { createClusterMemory, type ClusterContext } from '../loops/cluster-conte
 import { acceptAnnouncement } from './accept-announcement.ts';
 import { meetEqualTerm, handleTerm } from './meet-term.ts';
 import type { ArbiterView } from '../ports/arbiter-ports.ts';
+import type { BootMs } from '../ports/clocks.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { DatabaseView, NodeFilePort } from '../ports/ports.ts';
 import { withMembership } from '../state/membership.ts';
+import { bootMs } from '../state/peer-contact.ts';
 import { createRoleState } from '../state/role-state.ts';
 import { testClock, testRandom } from '../testing/test-clock.ts';
 
@@ -249,7 +251,7 @@ test('safety.md#terms: of two mains of one term each shuts itself, and tells wit
 });
 
 /** Creates a main that reads an old request: node 2 claims term 2. `present` is the answer of node 2 to main's question. */
-async function afterLateClaim(present: () => Promise<{ body: { term: number } }>) {
+async function afterLateClaim(present: () => Promise<{ body: Partial<PeerStatusReply> }>) {
   const main = await aMain();
   Object.assign(main.context, { peers: { call: present } });
   const claim: AnnounceBody = {
@@ -273,14 +275,37 @@ test('safety.md#terms: a main whose panel hung does not shut its writes for a ca
 
 test('safety.md#terms: a candidate that still claims the term, or does not answer, is believed', async () => {
   const silence = async () => Promise.reject(new Error('no answer'));
-  for (const present of [async () => ({ body: { term: 2 } }), silence]) {
+  for (const present of [async () => ({ body: { term: 2, main_node_id: 1 } }), silence]) {
     const { main, answer } = await afterLateClaim(present);
     await using _ = main;
     await expect.poll(() => main.fences.length).toBe(1);
     main.finishFence();
     expect(await answer).toMatchObject({ ok: true, writes_shut: true });
     expect(membershipIn(main.file)).toMatchObject({ fence: { kind: 'superseded', term: 2 } });
+    expect(main.file.get().journal.map(({ type }) => type)).toEqual(['main_fenced']);
   }
+});
+
+test('reports a split brain if the sender of a delayed claim has become main', async () => {
+  const { main, answer } = await afterLateClaim(async () => ({ body: { term: 2, main_node_id: 2 } }));
+  await using _ = main;
+  await expect.poll(() => main.fences.length).toBe(1);
+  main.finishFence();
+  await answer;
+  expect(main.file.get().journal.map(({ type }) => type)).toEqual(['split_brain_detected', 'main_fenced']);
+});
+
+test.each([
+  ['answers one check late', { refused: false, writableAgoMs: 3_000 }, ['split_brain_detected', 'main_fenced']],
+  ['has hung for a minute', { refused: false, writableAgoMs: 60_000 }, ['main_fenced']],
+  ['has just stopped', { refused: true, writableAgoMs: 3_000 }, ['main_fenced']],
+])('reports a split brain only if writes went on: PostgreSQL %s', async (_, { refused, writableAgoMs }, events) => {
+  await using main = await aMain();
+  Object.assign(main.context.database, { view: () => ({ state: 'down', refused }) });
+  const askedMs = (bootMs(main.context) - writableAgoMs) as BootMs;
+  main.context.memory.lastWritable = { askedMs, postmasterStart: '2026-01-01T00:00:00Z' };
+  await handleTerm(main.context, { term: 2, mainNodeId: 2, saidBy: '"Node 2"', speakerIsMain: true });
+  expect(main.file.get().journal.map(({ type }) => type)).toEqual(events);
 });
 
 test('the return of a read-only old main raises no alert', async () => {

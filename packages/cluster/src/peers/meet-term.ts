@@ -3,6 +3,7 @@
  * has replaced it. So main fences itself: it stops its own writes. A secondary remembers the higher term. This file deletes
  * no data, and does not choose between two mains.
  */
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { inTurn, say, type Phrase } from '@proxpanel/contracts/messages/say';
 import { yieldsTo } from '@proxpanel/failover/decision/lease';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
@@ -11,6 +12,7 @@ import type { PeersContext } from './context.ts';
 import { enforceFence, fenceWithoutRecord } from './fence-database.ts';
 import { configuredRole, otherPeers, peerById, withMain, targetOf } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { bootMs } from '../state/peer-contact.ts';
 import { recordEvent } from '../state/record-event.ts';
 import { changeMembership, hasBeenMain, isArbiterOverridden, withoutLease } from '../state/change-membership.ts';
 import { withMainFenced, withMainHandedOver, withMetTerm } from '../state/who-may-write.ts';
@@ -59,7 +61,7 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
     own_term: membership.term,
   });
   const { state } = context.database.view();
-  const tookWrites = context.roles.view().writesAllowed && state === 'writable';
+  const tookWrites = takesWrites(context);
   const isFirst = await shut(context, reason, met);
   if (!isFirst) return true;
   const other = { nodeId: met.mainNodeId, term: met.term };
@@ -92,6 +94,18 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
   return true;
 }
 
+/** A few checks of PostgreSQL: each may take 2 s. */
+const SLOW_ANSWER_MS = 10_000;
+
+/** A busy PostgreSQL that answers a check too late counts as down for a moment, and still takes writes. */
+function takesWrites(context: PeersContext): boolean {
+  if (!context.roles.view().writesAllowed) return false;
+  const { state, refused } = context.database.view();
+  if (state === 'writable') return true;
+  const { lastWritable } = context.memory;
+  return !refused && lastWritable !== null && bootMs(context) - lastWritable.askedMs < SLOW_ANSWER_MS;
+}
+
 /**
  * A candidate waits 20 s for the answer to its claim (promotion/fence-main.ts). The sender of a heartbeat waits 5 s.
  * Main needs most of this time to end its writes.
@@ -99,7 +113,7 @@ export async function handleTerm(context: PeersContext, met: NamedTerm): Promise
 const ASK_LIMIT_MS = 3_000;
 
 /**
- * Meets a term whose sender is not main of it. Usually the sender is a candidate.
+ * Meets a term whose sender was not main of it when it sent the request. Usually the sender is a candidate.
  *
  * Acts on the term, unless its sender has given it up meanwhile. A candidate gives its term up if main does not answer in
  * time. If main's panel hung, it reads this request only later. Main would then shut its writes for a candidate that does not
@@ -112,21 +126,30 @@ export async function meetClaimedTerm(context: PeersContext, senderId: number, m
   const { membership } = context.nodeFile.get();
   // Equivalent mutant (ConditionalExpression 4): Without a membership, the configured role is standalone.
   if (membership !== null && configuredRole(membership) === 'main' && met.term > membership.term) {
-    const present = await presentTermOf(context, membership, senderId);
-    if (present !== null && present < met.term) return false;
+    const present = await presentStatusOf(context, membership, senderId);
+    if (present !== null && present.term < met.term) return false;
+    // A cut link delivers the request when it heals. If the sender has become main meanwhile, both have taken writes.
+    if (present?.main_node_id === senderId) {
+      await handleTerm(context, { ...met, term: present.term, mainNodeId: senderId, speakerIsMain: true });
+      return true;
+    }
   }
   await handleTerm(context, met);
   return true;
 }
 
 /** Returns null if the sender does not answer. */
-async function presentTermOf(context: PeersContext, membership: Membership, senderId: number): Promise<number | null> {
+async function presentStatusOf(
+  context: PeersContext,
+  membership: Membership,
+  senderId: number,
+): Promise<PeerStatusReply | null> {
   const sender = peerById(membership, senderId);
   // Equivalent mutant (ConditionalExpression 2): The question to nobody then fails, and the claim is believed too.
   if (sender === null) return null;
   try {
     const target = targetOf(membership, sender);
-    return (await context.peers.call('peerStatus', target, undefined, { timeoutMs: ASK_LIMIT_MS })).body.term;
+    return (await context.peers.call('peerStatus', target, undefined, { timeoutMs: ASK_LIMIT_MS })).body;
   } catch (error) {
     context.log.warn(errorFields(error), "verifying a peer's higher term failed; accepting the term");
     return null;
