@@ -1,7 +1,7 @@
 /** Lets a command work on the panel's own tables, with the panel running or stopped. */
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
-import { openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
+import { followNodeFile, openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
 import { createLogger } from '@proxpanel/adapters/log';
 import { createConnections, type Connections } from '@proxpanel/adapters/postgres/connections/connection';
@@ -32,7 +32,7 @@ export async function withDatabase<Result>(
   const log = createLogger('warn');
   switchToOwnerOf(stateDir);
   const lock = await takeStateLock(stateDir, program);
-  const nodeFile = await openNodeFile({ stateDir, log });
+  const nodeFile = lock.taken ? await openNodeFile({ stateDir, log }) : followNodeFile(stateDir);
   if (!lock.taken && nodeFile.get().panel_database === null) {
     // Preparing the database writes node.json. While the panel runs, only the panel may write that file.
     throw new Fault('STARTING', 'The panel has not prepared its database yet; try again in a moment.');

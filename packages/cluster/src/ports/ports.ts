@@ -75,7 +75,7 @@ export interface RandomPort {
 
 /** STATE_DIR/node.json. */
 export interface NodeFilePort {
-  /** Returns the present file from memory, without reading the disk. The object is frozen. */
+  /** Returns the present file, frozen. The panel has it in memory, and does not read the disk. */
   get(): NodeFile;
   /** Applies the change after all earlier changes. Resolves once the new file is on disk (fsync and rename). */
   update(change: (current: NodeFile) => NodeFile): Promise<NodeFile>;

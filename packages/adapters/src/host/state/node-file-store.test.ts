@@ -6,7 +6,7 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { makeEvent } from '@proxpanel/cluster/state/record-event';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
-import { openNodeFile } from './node-file-store.ts';
+import { followNodeFile, openNodeFile } from './node-file-store.ts';
 import { openOperationFiles } from './operation-files.ts';
 import { membershipOf, recordingLog, temporaryDirectory } from '@proxpanel/cluster/testing/node-file';
 
@@ -45,6 +45,15 @@ test('the file of an older version gets keys once, and forgets the key that all 
   const first = (await nodeFile.reopen()).get();
   expect((await nodeFile.reopen()).get()).toEqual(first);
   expect(await readFile(path, 'utf8')).not.toContain('shared');
+});
+
+test("a command beside the panel sees the panel's later changes, and cannot write", async () => {
+  await using nodeFile = await nodeFileOnDisk();
+  const followed = followNodeFile(nodeFile.stateDir);
+  expect(followed.get().address).toBeNull();
+  await nodeFile.file.update((current) => ({ ...current, address: '192.0.2.1' }));
+  expect(followed.get()).toEqual(nodeFile.file.get());
+  await expect(followed.update((current) => ({ ...current, address: null }))).rejects.toThrow('Only the panel');
 });
 
 test('modes that are too open are closed at the start', async () => {

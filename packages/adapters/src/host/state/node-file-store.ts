@@ -1,4 +1,5 @@
 /** Reads and writes STATE_DIR/node.json (docs/architecture.md#nodejson). */
+import { readFileSync } from 'node:fs';
 import { chmod, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -25,6 +26,8 @@ const RESERVE = { name: `${NAME}.reserve`, fileBytes: 768 * 1_024, files: 2 };
 /**
  * Reads node.json. At the first start of this server, creates it. If the file cannot be understood, throws an error and does
  * not change the file, so the panel does not start. Otherwise this server would forget who it is, which would be worse.
+ *
+ * This writes the file, so the caller must hold the lock of STATE_DIR.
  *
  * @throws Fault HOST_FAULT with one sentence.
  */
@@ -58,10 +61,35 @@ export async function readNodeFile(stateDir: string): Promise<NodeFile> {
   try {
     return freeze(understand(path, await readFile(path, 'utf8')));
   } catch (error) {
-    if (error instanceof Fault) throw error;
-    const remedy = isFileError(error, 'ENOENT') ? ' Start the panel once, or name the right STATE_DIR.' : '';
-    throw new Fault('HOST_FAULT', `${path} cannot be read: ${messageOf(error)}.${remedy}`, { cause: error });
+    throw readFault(path, error);
   }
+}
+
+/**
+ * For a command beside the process that holds the lock of STATE_DIR. It cannot write, and reads the file at each use: with an
+ * older copy, the command could open a login again that the panel has just locked.
+ */
+export function followNodeFile(stateDir: string): NodeFilePort {
+  const path = join(stateDir, NAME);
+  const refuse = (): Promise<never> => Promise.reject(new Fault('HOST_FAULT', 'Only the panel may write node.json.'));
+  return {
+    get() {
+      try {
+        return freeze(understand(path, readFileSync(path, 'utf8')));
+      } catch (error) {
+        throw readFault(path, error);
+      }
+    },
+    update: refuse,
+    updateOrRemember: refuse,
+    onChange: () => () => undefined,
+  };
+}
+
+function readFault(path: string, error: unknown): Fault {
+  if (error instanceof Fault) return error;
+  const remedy = isFileError(error, 'ENOENT') ? ' Start the panel once, or name the right STATE_DIR.' : '';
+  return new Fault('HOST_FAULT', `${path} cannot be read: ${messageOf(error)}.${remedy}`, { cause: error });
 }
 
 interface Place {
