@@ -23,7 +23,8 @@ let secondary: TestServer;
 let backup: string;
 
 beforeAll(async () => {
-  pair = await makePair();
+  // One test restarts main's Redis, and the later ones need its data.
+  pair = await makePair({ redisSnapshots: true });
   ({ one: main, other: secondary } = pair);
 
   backup = join(main.directory, 'backup.tar.gz');
