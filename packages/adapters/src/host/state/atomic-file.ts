@@ -11,7 +11,7 @@ import { open, readdir, rename, rm, stat, type FileHandle } from 'node:fs/promis
 import { basename, dirname, join } from 'node:path';
 import { orNull } from './state-directory.ts';
 
-/** If a temporary file is younger than this, another process may still write it. */
+/** If a temporary file is younger than this, its write may still be running. */
 const LIVING_MS = 60_000;
 const TEMPORARY = /^\.(.+)\.[0-9a-f]{12}\.new$/;
 
@@ -65,7 +65,6 @@ export async function removeLeftovers(directory: string, name?: string): Promise
   for (const entry of await readdir(directory)) {
     const original = TEMPORARY.exec(entry)?.[1];
     if (original === undefined || (name !== undefined && name !== original)) continue;
-    // The panel may be writing this file now, while the command line opens the same directory.
     const found = await orNull(stat(join(directory, entry)), 'ENOENT');
     if (found !== null && Date.now() - found.mtimeMs < LIVING_MS) continue;
     await rm(join(directory, entry), { force: true });

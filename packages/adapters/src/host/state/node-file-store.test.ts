@@ -173,7 +173,7 @@ test('what an interrupted write has left is removed, and was never read', async 
   const longAgo = new Date(Date.now() - 3_600_000);
   await utimes(join(nodeFile.stateDir, left), longAgo, longAgo);
   expect((await nodeFile.reopen()).get().membership?.node_id).toBe(1);
-  // A young one may belong to the panel that runs beside this command line.
+  // A young one may belong to a write that is still running.
   expect(await namesIn(nodeFile.stateDir)).toEqual([beingWritten, 'node.json'].toSorted());
 });
 
