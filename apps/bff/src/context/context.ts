@@ -318,13 +318,15 @@ function connectTasks(
 ): Pick<ServerParts, 'watchDatabase' | 'prepare' | 'retention' | 'panel'> {
   const { panelEncryptionKey } = environment;
   const radius = panelEncryptionKey === null ? null : radiusLogin(panelEncryptionKey);
-  const prepare = async (): Promise<void> => {
-    if ((await prepareDatabase({ connections, nodeFile, log, radius })) === 'in_recovery') return;
+  const prepare: ServerParts['prepare'] = async (mayBlockWrites) => {
+    const outcome = await prepareDatabase({ connections, nodeFile, log, radius, mayBlockWrites });
+    if (outcome === 'in_recovery') return 'done';
     const { adminPassword, stateDir } = environment;
     const show = (username: string, password: string) =>
       showPassword({ output: process.stdout, stateDir }, username, password);
     await ensureFirstAdmin({ users: panel.users, adminPassword, show });
     retention.wake();
+    return outcome === 'postponed' ? outcome : 'done';
   };
   const canAsk = (): boolean => {
     const { state } = database.view();

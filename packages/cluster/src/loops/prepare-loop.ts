@@ -4,15 +4,19 @@
  */
 import type { Ports } from '../ports/ports.ts';
 import { Fault } from '@proxpanel/contracts/fault';
+import type { RoleState } from '../state/role-state.ts';
+import type { ServerParts } from './loop.ts';
 import type { Task } from './service.ts';
 
 const PREPARED_MS = 60_000;
 
 /** Calls `prepare` each time the database has become writable. Repeats the call until it succeeds. */
 export function createPrepareTask(
-  parts: Pick<Ports, 'database' | 'nodeFile' | 'log'>,
-  prepare: () => Promise<void>,
+  parts: Pick<Ports, 'database' | 'nodeFile' | 'log'> & { readonly roles: Pick<RoleState, 'view'> },
+  prepare: ServerParts['prepare'],
 ): Task {
+  // A promotion writes before it opens the gate, for example to skip invoice numbers. No index may keep it from that.
+  const mayBlockWrites = (): boolean => parts.roles.view().gateShutBy === null;
   let prepared = false;
   let wakeLoop: (() => void) | undefined;
   const forget = (): void => {
@@ -34,8 +38,7 @@ export function createPrepareTask(
     tick: async () => {
       if (prepared || parts.database.view().state !== 'writable') return;
       try {
-        await prepare();
-        prepared = true;
+        prepared = (await prepare(mayBlockWrites)) === 'done';
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
         parts.log.warn({ code: error.code, reason: error.message }, 'the database could not be prepared yet');

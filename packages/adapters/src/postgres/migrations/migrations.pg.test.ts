@@ -106,6 +106,48 @@ test('a migration lets a running record end, and waits for no reader of the subs
   );
 });
 
+test('indexes are built after the locks of earlier migrations have ended, and block no sign-in', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  await migrateTo(connections, '0014_added_rows');
+  // Each CREATE INDEX notes the locks that would block a reader of an existing table.
+  await old.query(`
+    CREATE TABLE held (built text, locked text[]);
+    CREATE FUNCTION note_locks() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
+      INSERT INTO held SELECT object_identity, ARRAY(
+        SELECT relname FROM pg_locks JOIN pg_class ON oid = relation
+         WHERE pid = pg_backend_pid() AND mode = 'AccessExclusiveLock' AND relkind <> 'i')
+        FROM pg_event_trigger_ddl_commands();
+    END $$;
+    CREATE EVENT TRIGGER note_locks ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION note_locks()`);
+  await migrate(connections, recordingLog());
+  const held = await old.query("SELECT locked FROM held WHERE built ~ 'by_note|invoices_by|audit_log_by'");
+  expect(held).toEqual(Array.from({ length: 9 }, () => ({ locked: [] })));
+});
+
+test('the panel has its rights while the indexes are postponed', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  const options = { connections, nodeFile: connections.nodeFile, log: recordingLog(), radius: null };
+  expect(await prepareDatabase({ ...options, mayBlockWrites: () => false })).toBe('postponed');
+  expect(await old.query('SELECT max(name) FROM kysely_migration')).toEqual([{ max: '0030_invoice_service' }]);
+  expect(await createResellerStore(connections.panel).list()).toEqual([]);
+  expect(await prepareDatabase(options)).toBe('prepared');
+});
+
+test('texts that are too long for an index do not stop the migration', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  await migrateTo(connections, '0030_invoice_service');
+  const long = "(SELECT string_agg(md5(n::text), '') FROM generate_series(1, 400) AS n)";
+  await old.query(`
+    INSERT INTO subscribers (username, note) VALUES ('a', ${long});
+    INSERT INTO invoices (subscriber_name, amount_minor) VALUES (${long}, 1);
+    INSERT INTO audit_log (actor, action, entity, entity_id, changes)
+    VALUES ('a', 'create', 'lost_row', ${long}, jsonb_build_object('name', ${long}))`);
+  expect(await migrate(connections, recordingLog())).toBe('migrated');
+});
+
 /** Brings a database up to date, and checks that it counts the subscribers of before and of after. */
 async function expectPresentTables(old: PostgresServer, connections: TestConnections): Promise<void> {
   await old.query(`

@@ -39,6 +39,9 @@ const frozen: Readonly<Record<string, string>> = {
   '0028_journal': '74c0d19cdf5cc511160735673a0c97d88ad66d4c25e64bf1c411e515c9269e4f',
   '0029_session_subscribers': 'b78111d74f247aa4550460f28ca0c734fdc82590c05bde366e226f1dc2926e91',
   '0030_invoice_service': '486e49bfb91fb1e04212ad433840306bbbbf7f5c35adecb26199f148d24b40dd',
+  '0031_note_index': '3067da22dba16658b0ae988f049dbabe9b5e7548048a4737b1bcad9afd702571',
+  '0032_invoice_indexes': '698184bf140a8a2f2cf85a3d9be190a955e4d29ec88e7f60bdbe5e70868e1075',
+  '0033_audit_indexes': 'dacbdc05a2ed925b23a2277d04023a40366b000e801d92cde4b0844419271176',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

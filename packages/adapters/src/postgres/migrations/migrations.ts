@@ -29,25 +29,33 @@ import { runStatements } from '../connections/run-statements.ts';
 import { RADIUS_SPELLINGS } from './radius-spellings.ts';
 import { RESELLER_MOVES, SKIP_UNMOVED } from './reseller-moves.ts';
 import { RETENTION } from './retention.ts';
+import { AUDIT_INDEXES, INVOICE_INDEXES, NOTE_INDEX } from './search-indexes.ts';
 import { SESSION_SUBSCRIBERS } from './session-subscribers.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
-/** Time limit of the migration. It includes the wait for another process that migrates at the same time. */
-const MIGRATION_TIMEOUT_MS = 60_000;
+/** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
+const MIGRATION_TIMEOUT_MS = 300_000;
+/** Each takes seconds, and begins a new transaction. Otherwise it would prolong earlier migrations' locks, which block sign-ins. */
+const SLOW_MIGRATIONS = ['0031_note_index', '0032_invoice_indexes', '0033_audit_indexes'];
 /**
  * RADIUS queues behind a migration that waits for a lock, for example during a backup. So the migration gives up, and is tried again.
  * Autovacuum yields its lock after one second.
  */
 const LIMIT_LOCK_WAIT = "SET LOCAL lock_timeout = '1500ms'";
 
-type MigrationOutcome = 'migrated' | 'in_recovery';
+type MigrationOutcome = 'migrated' | 'postponed' | 'in_recovery';
 
 /**
  * Brings the tables up to date. Does nothing in recovery; may be repeated and run by two processes at once.
  *
+ * @param beforeSlow is called before each slow migration that is due. If it returns false, the rest is postponed.
  * @throws Fault DATABASE_DOWN, or INTERNAL with what PostgreSQL said.
  */
-export async function migrate(connections: Connections, log: LogPort): Promise<MigrationOutcome> {
+export async function migrate(
+  connections: Connections,
+  log: LogPort,
+  beforeSlow: () => Promise<boolean> = () => Promise.resolve(true),
+): Promise<MigrationOutcome> {
   const pool = createDatabasePool({
     applicationName: 'proxpanel-cluster',
     targets: connections.clusterTargets,
@@ -61,22 +69,38 @@ export async function migrate(connections: Connections, log: LogPort): Promise<M
   try {
     const [row] = await pool.query<{ in_recovery: boolean }>('SELECT pg_is_in_recovery() AS in_recovery');
     if (row?.in_recovery === true) return 'in_recovery';
-    const provider = {
-      getMigrations: async () => ({ ...lockingAccountingFirst(), ...(await migrationsOfNewerPanels(pool)) }),
-    };
-    const { error, results } = await pool.guard(() => new Migrator({ db: pool.db, provider }).migrateToLatest());
-    // 25006: the database is read-only. PostgreSQL went into recovery after the check above.
-    if (sqlState(error) === '25006') return 'in_recovery';
-    if (error !== undefined) await pool.guard(() => Promise.reject(error as Error));
-    for (const result of results ?? []) log.info({ migration: result.migrationName }, 'the database was migrated');
-    return 'migrated';
+    for (let end = await nextSlowMigration(pool, ''); ; end = await nextSlowMigration(pool, end)) {
+      if (!(await migrateBefore(pool, end))) return 'in_recovery';
+      if (end === null) return 'migrated';
+      if (!(await beforeSlow())) return 'postponed';
+    }
   } finally {
     await pool.close();
   }
 }
 
+async function readDone(pool: DatabasePool): Promise<string[]> {
+  if ((await pool.query("SELECT WHERE to_regclass('kysely_migration') IS NULL")).length > 0) return [];
+  return (await pool.query<{ name: string }>('SELECT name FROM kysely_migration')).map(({ name }) => name);
+}
+
+async function nextSlowMigration(pool: DatabasePool, after: string): Promise<string | null> {
+  const done = await readDone(pool);
+  return SLOW_MIGRATIONS.find((name) => name > after && !done.includes(name)) ?? null;
+}
+
+/** Runs the migrations before `end` (null: all) in one transaction. Returns false if PostgreSQL has gone into recovery. */
+async function migrateBefore(pool: DatabasePool, end: string | null): Promise<boolean> {
+  const provider = { getMigrations: () => migrationsBefore(pool, end) };
+  const { error, results } = await pool.guard(() => new Migrator({ db: pool.db, provider }).migrateToLatest());
+  if (sqlState(error) === '25006') return false;
+  if (error !== undefined) await pool.guard(() => Promise.reject(error as Error));
+  for (const result of results ?? []) pool.log.info({ migration: result.migrationName }, 'the database was migrated');
+  return true;
+}
+
 /**
- * All pending migrations are one transaction. If one locked `subscribers` and a later one `radacct`, it would deadlock with a record,
+ * Pending migrations share a transaction. If one locked `subscribers` and a later one `radacct`, it would deadlock with a record,
  * which takes them in the other order.
  */
 function lockingAccountingFirst(): Record<string, Migration> {
@@ -94,13 +118,14 @@ function lockingAccountingFirst(): Record<string, Migration> {
 }
 
 /**
- * Returns the migrations in this database that only a newer panel has. Two servers are updated one after the other, so a main
- * may be older than its tables. A new migration only adds, so this panel can work with them.
+ * Returns our migrations before `end` (null: all), and those that the database has run already. These may be a newer panel's: two
+ * servers are updated one after the other, so a main may be older than its tables. A migration only adds, so it can work with them.
  */
-async function migrationsOfNewerPanels(pool: DatabasePool): Promise<Record<string, Migration>> {
-  const done = await pool.query<{ name: string }>('SELECT name FROM kysely_migration');
-  const newer = done.filter(({ name }) => !(name in migrations));
-  return Object.fromEntries(newer.map(({ name }) => [name, { up: () => Promise.resolve() }]));
+async function migrationsBefore(pool: DatabasePool, end: string | null): Promise<Record<string, Migration>> {
+  return Object.fromEntries([
+    ...(await readDone(pool)).map((name): [string, Migration] => [name, { up: () => Promise.resolve() }]),
+    ...Object.entries(lockingAccountingFirst()).filter(([name]) => end === null || name < end),
+  ]);
 }
 
 const words = (values: readonly string[]): string => values.map((value) => `'${value}'`).join(', ');
@@ -387,5 +412,14 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0030_invoice_service': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, 'ALTER TABLE invoices ADD COLUMN IF NOT EXISTS service_name text'),
+  },
+  '0031_note_index': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...NOTE_INDEX),
+  },
+  '0032_invoice_indexes': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...INVOICE_INDEXES),
+  },
+  '0033_audit_indexes': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...AUDIT_INDEXES),
   },
 };

@@ -50,12 +50,14 @@ const TIME_ZONE = `
 const TODAY = '(SELECT (now() AT TIME ZONE panel_time_zone())::date)';
 const TIME_OF_DAY = '(SELECT (now() AT TIME ZONE panel_time_zone())::time)';
 
-/** Joins the bandwidth rule for this time of day. Over midnight, one of the two bounds is enough. */
+/** Whether a row of `bandwidth_rules` is for the row of `services`, at this time of day. Over midnight, one of the two bounds is enough. */
+export const RULE_APPLIES = `service_id = services.id AND is_active
+       AND ((${TIME_OF_DAY} >= from_time) = (${TIME_OF_DAY} < to_time)) = (from_time < to_time)`;
+
 const JOIN_RULE = `
   LEFT JOIN LATERAL (
     SELECT download_kbps, upload_kbps FROM bandwidth_rules
-     WHERE service_id = services.id AND is_active
-       AND ((${TIME_OF_DAY} >= from_time) = (${TIME_OF_DAY} < to_time)) = (from_time < to_time)
+     WHERE ${RULE_APPLIES}
      ORDER BY id LIMIT 1) AS rule ON true`;
 
 const speedNow = (way: 'upload' | 'download'): string => `coalesce(rule.${way}_kbps, services.${way}_kbps)`;

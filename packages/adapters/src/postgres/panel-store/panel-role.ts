@@ -66,6 +66,8 @@ interface PreparationOptions {
   readonly log: LogPort;
   /** The login for FreeRADIUS. null: there is no PANEL_ENCRYPTION_KEY, so the role for FreeRADIUS is not created. */
   readonly radius: Login | null;
+  /** While it returns false, the migrations that block writes for seconds are postponed. Missing: they run at once. */
+  readonly mayBlockWrites?: () => boolean;
 }
 
 /**
@@ -74,16 +76,26 @@ interface PreparationOptions {
  *
  * @throws Fault DATABASE_DOWN, INTERNAL.
  */
-export async function prepareDatabase(options: PreparationOptions): Promise<'prepared' | 'in_recovery'> {
-  const { connections, nodeFile, log } = options;
+export async function prepareDatabase(options: PreparationOptions): Promise<'prepared' | 'postponed' | 'in_recovery'> {
+  const { connections, log, mayBlockWrites } = options;
+  // The panel must not wait for an index before it may use the tables of the earlier migrations.
+  const beforeSlow = async (): Promise<boolean> => {
+    await prepareRoles(options);
+    return mayBlockWrites?.() ?? true;
+  };
   // The migration has a pool of its own. The guard notes the damage that it meets.
-  if ((await connections.cluster.guard(() => migrate(connections, log))) === 'in_recovery') return 'in_recovery';
+  const outcome = await connections.cluster.guard(() => migrate(connections, log, beforeSlow));
+  if (outcome !== 'migrated') return outcome;
+  await prepareRoles(options);
+  return 'prepared';
+}
+
+async function prepareRoles({ connections, nodeFile, radius }: PreparationOptions): Promise<void> {
   await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, restrictPrivateFunctions);
   // Before the panel gets its login and its rights back, so that it issues no old number meanwhile.
   if (isRestored(nodeFile.get())) await skipAfterRestore(connections.cluster, nodeFile.get().server_id);
   await ensurePanelRole(connections.cluster, nodeFile, connections.givenPanelRole);
-  if (options.radius !== null) await ensureRadiusRole(connections.cluster, options.radius);
-  return 'prepared';
+  if (radius !== null) await ensureRadiusRole(connections.cluster, radius);
 }
 
 /**
@@ -136,19 +148,20 @@ async function panelLogin(nodeFile: NodeFilePort): Promise<Login> {
 }
 
 async function grantPanelTables(session: Session, role: string): Promise<void> {
-  const [row] = await session.query<{ complete: boolean }>(
-    `SELECT bool_and(has_table_privilege(rolname, 'public.' || name, kind)) AS complete
-       FROM pg_roles, unnest($2::text[]) AS name, unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS kind
-      WHERE rolname = $1`,
+  // Before a slow migration, the tables of later ones are missing.
+  const [row] = await session.query<{ complete: boolean; tables: string }>(
+    `SELECT bool_and(has_table_privilege(rolname, found, kind)) AS complete, string_agg(DISTINCT 'public.' || name, ', ') AS tables
+       FROM pg_roles, unnest($2::text[]) AS name, to_regclass('public.' || name) AS found,
+            unnest(ARRAY['SELECT', 'INSERT', 'UPDATE', 'DELETE']) AS kind
+      WHERE rolname = $1 AND found IS NOT NULL`,
     [role, PANEL_TABLES],
   );
   // Do nothing in two cases. Either the role already has all rights, or it does not exist. PANEL_DATABASE_URL may contain a
   // role that nobody has created yet. Until then, the panel uses `proxpanel_panel`.
   if (row === undefined || row.complete !== false) return;
-  const tables = PANEL_TABLES.map((name) => `public.${name}`).join(', ');
   await session.query(
     `GRANT USAGE ON SCHEMA public TO ${pg.escapeIdentifier(role)};
-     GRANT SELECT, INSERT, UPDATE, DELETE ON ${tables} TO ${pg.escapeIdentifier(role)}`,
+     GRANT SELECT, INSERT, UPDATE, DELETE ON ${row.tables} TO ${pg.escapeIdentifier(role)}`,
   );
 }
 

@@ -8,7 +8,7 @@ import { onlyRow, type Session } from '../connections/session.ts';
 
 const LIMIT_MS = 2_000;
 
-/** A repeat comes before the panel takes writes, so its row is among the newest. The log has no other index. */
+/** A repeat comes before the panel takes writes, so its row is among the newest. An older main's tables have no other index. */
 const IS_DONE_SQL = `
   SELECT FROM (SELECT entity, entity_id FROM audit_log ORDER BY id DESC LIMIT 1000) AS newest
    WHERE entity = 'invoice_numbers' AND entity_id = $1`;
