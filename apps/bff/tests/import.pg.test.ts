@@ -105,7 +105,7 @@ test("a reseller reaches neither others' subscribers nor fixed addresses", async
 
 test("the page's sample file imports cleanly", async () => {
   const report = await importByApi(admin, SAMPLE_IMPORT_FILE);
-  const counts = { rows: 3, added: 3, without_password: 0, expired: 0, inactive: 1 };
+  const counts = { rows: 3, added: 3, without_password: 0, without_service: 3, expired: 0, inactive: 1 };
   expect(report).toMatchObject({ outcome: 'imported', counts, errors: [], warnings: [] });
   expect(report).not.toMatchObject({ columns: expect.arrayContaining([expect.objectContaining({ field: null })]) });
 });

@@ -70,6 +70,22 @@ const kinds: readonly { what: string; path: () => string; seen: unknown }[] = [
   },
   { what: 'an invoice', path: () => `/api/invoices/${String(ids.invoice)}`, seen: { subscriber_name: 'u1' } },
   {
+    what: 'filtered invoices',
+    path: () => '/api/invoices?search=u1&status=open&from=2020-01-01',
+    seen: { rows: [{ subscriber_name: 'u1' }] },
+  },
+  { what: 'totals', path: () => '/api/invoice-totals?search=u1', seen: { open: { count: 1, amount_minor: 1_999 } } },
+  {
+    what: 'the outlook of a sign-in',
+    path: () => `/api/subscribers/${String(ids.hidden)}/sign-in`,
+    seen: { refusals: ['no_password'], speed: { reason: 'no_service' } },
+  },
+  {
+    what: 'filtered audit entries',
+    path: () => '/api/audit-log?name=u1&actor=admin&entity=invoice',
+    seen: { rows: [{ action: 'create', entity_name: 'u1' }] },
+  },
+  {
     what: 'bandwidth rules',
     path: () => '/api/bandwidth-rules',
     seen: { rules: [{ name: 'Night', from_time: '22:00', to_time: '06:00' }] },

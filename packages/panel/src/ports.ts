@@ -5,6 +5,9 @@
  *
  * Faults of all methods: DATABASE_DOWN, READ_ONLY (the database is in recovery). Other faults are listed at each method.
  */
+import type { ListAuditQuery } from '@proxpanel/contracts/panel/audit-search';
+import type { InvoiceFilters, InvoiceTotals, ListInvoicesQuery } from '@proxpanel/contracts/panel/invoice-search';
+import type { SignInOutlook } from '@proxpanel/contracts/panel/sign-in-outlook';
 import type { StoredToken, TokenRow } from '@proxpanel/contracts/accounts/api-tokens';
 import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
@@ -101,7 +104,15 @@ export interface SubscriberStore {
   update(target: RowTarget, values: SubscriberValues, actor: string): Promise<Subscriber>;
   remove(target: RowTarget, actor: string): Promise<void>;
   usage(id: number, owner: Owner): Promise<ReplyOf<'subscriberUsage'>>;
+  signInFacts(id: number, owner: Owner): Promise<SignInFacts>;
   count(): Promise<number>;
+}
+
+export interface SignInFacts extends Omit<SignInOutlook, 'refusals'> {
+  readonly is_active: boolean;
+  /** By the database's clock, as for RADIUS. */
+  readonly is_expired: boolean;
+  readonly password_sealed: Buffer | null;
 }
 
 export interface RowTarget {
@@ -159,11 +170,15 @@ export interface ResellerStore {
  * A cursor of another list causes INVALID_REQUEST.
  */
 export interface RecordStore {
-  listAudit(query: PageQuery): Promise<ReplyOf<'listAudit'>>;
+  listAudit(query: ListAuditQuery): Promise<ReplyOf<'listAudit'>>;
+  listAuditActors(): Promise<string[]>;
   listTransactions(query: PageQuery): Promise<ReplyOf<'listTransactions'>>;
   /** Throws INVALID_REQUEST when there is no such reseller. */
   insertTransaction(body: BodyOf<'createTransaction'>, actor: string): Promise<ReplyOf<'createTransaction'>>;
-  listInvoices(query: PageQuery): Promise<ReplyOf<'listInvoices'>>;
+  listInvoices(query: ListInvoicesQuery): Promise<ReplyOf<'listInvoices'>>;
+  /** Returns all matching invoices in batches, newest first. Stops reading when the caller stops. */
+  streamInvoices(filters: InvoiceFilters): AsyncIterable<readonly Invoice[]>;
+  totalInvoices(filters: InvoiceFilters): Promise<InvoiceTotals>;
   findInvoice(id: number): Promise<Invoice>;
   /** Throws INVALID_REQUEST when there is no such subscriber. */
   insertInvoice(body: BodyOf<'createInvoice'>, actor: string): Promise<Invoice>;

@@ -17,6 +17,7 @@ test('the description holds every served row, with body, parameters and reply', 
   expect(json.paths['/api/cluster/nodes/{id}'].delete.parameters).toMatchObject([{ name: 'id', in: 'path' }]);
   expect(json.paths['/api/subscribers'].get.parameters.map(({ name }: { name: string }) => name)).toEqual([
     'search',
+    'with_note',
     'state',
     'service_id',
     'reseller_id',

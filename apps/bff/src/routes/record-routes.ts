@@ -10,6 +10,8 @@ import type {
 } from '@proxpanel/panel/ports';
 import { createDashboard, type DashboardDeps } from '@proxpanel/panel/dashboard';
 import { resolveTime } from '@proxpanel/panel/business-time';
+import { exportInvoices } from '@proxpanel/panel/export-invoices';
+import { csvReply } from './csv-reply.ts';
 
 export interface RecordDeps extends DashboardDeps {
   readonly calendar: BusinessCalendar;
@@ -17,6 +19,7 @@ export interface RecordDeps extends DashboardDeps {
   readonly bandwidthRules: BandwidthRuleStore;
   readonly settings: SettingsStore;
   readonly radiusSettings: RadiusSettingsStore;
+  readonly nowMs: () => number;
 }
 
 export function registerRecordRoutes(register: Register, deps: RecordDeps): void {
@@ -24,9 +27,14 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   const readDashboard = createDashboard(deps);
   register('dashboard', ({ user }) => readDashboard(user));
   register('listAudit', ({ query }) => records.listAudit(query));
+  register('listAuditActors', async () => ({ actors: await records.listAuditActors() }));
   register('listTransactions', ({ query }) => records.listTransactions(query));
   register('createTransaction', ({ user, body }) => records.insertTransaction(body, user.username));
   register('listInvoices', ({ query }) => records.listInvoices(query));
+  register('invoiceTotals', ({ query }) => records.totalInvoices(query));
+  register('exportInvoices', async ({ query }) =>
+    csvReply(exportInvoices(deps, query), { name: 'invoices', atMs: deps.nowMs(), bom: query.bom }),
+  );
   register('createInvoice', async ({ user, body }) => {
     const dueAt = body.due_at === null ? null : await resolveTime(deps.calendar, body.due_at);
     return records.insertInvoice({ ...body, due_at: dueAt }, user.username);

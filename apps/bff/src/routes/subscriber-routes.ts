@@ -3,26 +3,21 @@
  * (docs/api.md#people).
  */
 import type { Register } from '../http/endpoints/call.ts';
-import { StreamReply } from '../http/endpoints/raw-reply.ts';
 import { changeSubscriber, createSubscriber, type SubscriberDeps } from '@proxpanel/panel/subscribers/save-subscriber';
+import { explainSignIn } from '@proxpanel/panel/subscribers/explain-sign-in';
 import { exportSubscribers } from '@proxpanel/panel/subscribers/export-subscribers';
 import { previewRenewal } from '@proxpanel/panel/subscribers/preview-renewal';
 import { idOfPath, ownerOf } from '@proxpanel/panel/ownership';
-import { withByteOrderMark } from './byte-order-mark.ts';
+import { csvReply } from './csv-reply.ts';
 
 const WHAT = 'subscriber';
 
 export function registerSubscriberRoutes(register: Register, deps: SubscriberDeps): void {
   const { subscribers } = deps;
   register('listSubscribers', ({ user, query }) => subscribers.list(query, ownerOf(user)));
-  register('exportSubscribers', async ({ user, query }) => {
-    const day = new Date(deps.nowMs()).toISOString().slice(0, 10);
-    return new StreamReply({
-      chunks: withByteOrderMark(exportSubscribers(deps, user, query), query.bom),
-      contentType: 'text/csv; charset=utf-8',
-      headers: { 'Content-Disposition': `attachment; filename="subscribers-${day}.csv"` },
-    });
-  });
+  register('exportSubscribers', async ({ user, query }) =>
+    csvReply(exportSubscribers(deps, user, query), { name: 'subscribers', atMs: deps.nowMs(), bom: query.bom }),
+  );
   register('createSubscriber', ({ user, body }) => createSubscriber(deps, user, body));
   register('readSubscriber', ({ user, params }) => subscribers.find(idOfPath(params.id, WHAT), ownerOf(user)));
   register('changeSubscriber', ({ user, params, body }) =>
@@ -34,5 +29,6 @@ export function registerSubscriberRoutes(register: Register, deps: SubscriberDep
     return { ok: true };
   });
   register('previewRenewal', ({ user, params }) => previewRenewal(deps, user, idOfPath(params.id, WHAT)));
+  register('signInOutlook', ({ user, params }) => explainSignIn(deps, user, idOfPath(params.id, WHAT)));
   register('subscriberUsage', ({ user, params }) => subscribers.usage(idOfPath(params.id, WHAT), ownerOf(user)));
 }

@@ -69,7 +69,11 @@ function resultLines({ outcome, counts, preview }: ImportReport): string[] {
   if (counts.skipped > 0) lines.push('Skipped subscribers exist with other values. --update changes them.');
   if (counts.without_password > 0)
     lines.push(`New subscribers without a password, who cannot sign in yet: ${String(counts.without_password)}.`);
-  const { expired = 0, inactive = 0 } = counts;
+  const { without_service: withoutService = 0, expired = 0, inactive = 0 } = counts;
+  if (withoutService > 0) {
+    const consequence = 'who get no speed limit, and never expire unless they have a date';
+    lines.push(`Added or updated subscribers without a service, ${consequence}: ${String(withoutService)}.`);
+  }
   if (expired > 0) lines.push(`Added or updated subscribers who have expired: ${String(expired)}.`);
   if (inactive > 0) lines.push(`Added or updated subscribers who are not active: ${String(inactive)}.`);
   return lines;

@@ -28,6 +28,8 @@ export const auditEntrySchema = z.object({
   action: z.string(),
   entity: z.string(),
   entity_id: z.string(),
+  /** The record's name; of an invoice its subscriber's, of a transaction its reseller's. null: unknown. Missing: an older panel. */
+  entity_name: z.string().nullable().optional(),
   /** Maps each changed field to its old and new value: `[before, after]`. */
   changes: z.record(z.string(), z.unknown()),
 });

@@ -93,6 +93,8 @@ const reportSchema = z.object({
     invalid: z.int(),
     /** Added subscribers that cannot sign in yet. */
     without_password: z.int(),
+    /** Added or updated subscribers without a service, who get no speed limit. */
+    without_service: z.int().optional(),
     /** Added or updated subscribers whose expiry has passed. */
     expired: z.int().optional(),
     /** Added or updated subscribers that are not active. */

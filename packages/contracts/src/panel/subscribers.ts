@@ -76,6 +76,7 @@ export const subscriberSortSchema = z.enum(['newest', 'username', 'expires_at'])
 
 const filters = {
   search: textSchema('The search', 64).overwrite(normalizeTyped).default(''),
+  with_note: flagSchema.optional().describe('`search` also finds subscribers by their note.'),
   /** `expiring`: the account expires within the next 7 days. */
   state: subscriberStateSchema.optional(),
   service_id: z.coerce.number().pipe(idSchema).optional(),

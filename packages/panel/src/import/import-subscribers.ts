@@ -50,6 +50,7 @@ export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promi
       skipped: 0,
       invalid: 0,
       without_password: 0,
+      without_service: 0,
       expired: 0,
       inactive: 0,
       suspicious: 0,
@@ -126,6 +127,7 @@ function addToReport(report: FullReport, catalog: ImportCatalog, batch: CheckedB
 
 function countArrival(counts: FullReport['counts'], row: PlannedRow, nowMs: number): void {
   if (row.action === 'added' && row.password_sealed === null) counts.without_password += 1;
+  if (row.service_id === null) counts.without_service += 1;
   if (row.expires_at !== null && Date.parse(row.expires_at) <= nowMs) counts.expired += 1;
   if (!row.is_active) counts.inactive += 1;
 }

@@ -37,6 +37,11 @@ export function memorySubscribers(fault: () => Fault | null): SubscriberStore {
       check();
       return find(id, owner);
     },
+    async signInFacts(id, owner) {
+      check();
+      const { is_active } = find(id, owner);
+      return { is_active, is_expired: false, password_sealed: null, speed: null, is_at_session_limit: false };
+    },
     async insert(values, actor) {
       check();
       if (rows.some((known) => known.username === values.username)) {

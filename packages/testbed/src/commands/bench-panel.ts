@@ -1,5 +1,5 @@
 /**
- * `npm run bench:panel`: measures the lists of subscribers with the data of a large provider, the time that the read-only
+ * `npm run bench:panel`: measures the lists of subscribers and the help desk's searches with the data of a large provider, the time that the read-only
  * guard and the check of a session add to a request, the load that heartbeats cause on main, what TLS between the panels costs, the CPU time of
  * an idle pair, the import, the event loop's gaps under the worst requests, the list after a long split, "Add all", and the cost of the change
  * journal. Prints one table at the end.
@@ -14,6 +14,7 @@ import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 
 const names = [
   'lists',
+  'help-desk',
   'guard',
   'sessions',
   'heartbeats',

@@ -1,4 +1,6 @@
 /** Days and months in the business time zone (docs/settings.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
+import { sql, type RawBuilder, type SqlBool } from 'kysely';
+import type { DayRange } from '@proxpanel/contracts/panel/day-range';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow } from '../connections/session.ts';
 import type { BusinessCalendar } from '@proxpanel/panel/ports';
@@ -10,11 +12,33 @@ export async function readTimeZone(panel: DatabasePool): Promise<string> {
   return onlyRow(await panel.query<{ zone: string }>(`SELECT ${zone} AS zone`)).zone;
 }
 
-/** Midnight comes twice when some zones leave summer time, and date_trunc() returns the second. */
-const START_OF_DAY_SQL = `
-  SELECT min(at) AS at
-    FROM date_trunc('day', $2::timestamptz, $1) AS midnight, generate_series(midnight - interval '2 hours', midnight, '30 minutes') AS at
-   WHERE (at AT TIME ZONE $1)::date = ($2::timestamptz AT TIME ZONE $1)::date`;
+/** `$1` is the zone. Midnight comes twice when some zones leave summer time, and date_trunc() returns the second. */
+const startOfDay = (time: string): string => `(
+  SELECT min(at)
+    FROM date_trunc('day', ${time}, $1) AS midnight, generate_series(midnight - interval '2 hours', midnight, '30 minutes') AS at
+   WHERE (at AT TIME ZONE $1)::date = (${time} AT TIME ZONE $1)::date)`;
+
+const START_OF_DAY_SQL = `SELECT ${startOfDay('$2::timestamptz')} AS at`;
+
+const noonOf = (day: string): string => `((${day} + time '12:00') AT TIME ZONE $1)`;
+/** As texts, because the day after the last one may be in the year 10000. */
+const BOUNDS_SQL = `
+  SELECT ${startOfDay(noonOf('$2::date'))}::text AS start, ${startOfDay(noonOf('$3::date + 1'))}::text AS end`;
+
+/** Returns the conditions under which the column's time is in these business days. */
+export async function withinDays(
+  panel: DatabasePool,
+  column: string,
+  { from, to }: DayRange,
+): Promise<RawBuilder<SqlBool>[]> {
+  if (from === undefined && to === undefined) return [];
+  const values = [await readTimeZone(panel), from ?? null, to ?? null];
+  const { start, end } = onlyRow(await panel.query<Record<'start' | 'end', string | null>>(BOUNDS_SQL, values));
+  return [
+    ...(start === null ? [] : [sql<SqlBool>`${sql.ref(column)} >= ${start}::timestamptz`]),
+    ...(end === null ? [] : [sql<SqlBool>`${sql.ref(column)} < ${end}::timestamptz`]),
+  ];
+}
 
 const ADD_SQL = 'SELECT ($2::timestamptz AT TIME ZONE $1 + $3::interval) AT TIME ZONE $1 AS at';
 

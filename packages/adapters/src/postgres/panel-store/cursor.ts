@@ -18,8 +18,8 @@ export function writeCursor(place: Place): string {
  *
  * @throws Fault INVALID_REQUEST if `writeCursor` did not create this cursor, or created it for a list in another order.
  */
-export function readCursor(cursor: string, sort: string): Place {
-  const place = placeSchema.safeParse(parseJson(Buffer.from(cursor, 'base64url')));
-  if (place.success && place.data.sort === sort) return place.data;
+export function readCursor(cursor: string, sort: string, valueSchema: z.ZodType = z.unknown()): Place {
+  const { data: place } = placeSchema.safeParse(parseJson(Buffer.from(cursor, 'base64url')));
+  if (place?.sort === sort && valueSchema.safeParse(place.value).success) return place;
   throw new Fault('INVALID_REQUEST', 'The cursor is none that this server gave for this order.', { field: 'cursor' });
 }

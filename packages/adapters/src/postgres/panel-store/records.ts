@@ -1,9 +1,10 @@
 /** Reads and writes transactions, invoices and the audit log. These lists only grow, and the newest rows are read first. */
-import { invoiceNumberOf, type PageQuery } from '@proxpanel/contracts/panel/records';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RecordStore } from '@proxpanel/panel/ports';
 import { withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
-import { readCursor, writeCursor } from './cursor.ts';
+import { listAudit, listAuditActors } from './audit-search.ts';
+import { listInvoices, streamInvoices, totalInvoices, withNumber } from './invoice-search.ts';
+import { readNewestFirst } from './newest-first.ts';
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 
@@ -13,17 +14,13 @@ type Db = DatabasePool['db'];
 export function createRecordStore(panel: DatabasePool): RecordStore {
   const { db } = panel;
   return {
-    listAudit: (query) =>
-      page(panel, 'audit', query, (before, limit) =>
-        db.selectFrom('audit_log').selectAll().where('id', '<', before).orderBy('id', 'desc').limit(limit).execute(),
-      ),
+    listAudit: (query) => listAudit(panel, query),
+    listAuditActors: () => listAuditActors(panel),
     listTransactions: (query) =>
-      page(panel, 'transactions', query, (before, limit) =>
-        transactions(db)
-          .where('reseller_transactions.id', '<', before)
-          .orderBy('reseller_transactions.id', 'desc')
-          .limit(limit)
-          .execute(),
+      panel.guard(() =>
+        readNewestFirst({ name: 'transactions' }, query, ({ after, orderBy, limit }) =>
+          db.selectFrom(transactions(db).as('paid')).selectAll().where(after).orderBy(orderBy).limit(limit).execute(),
+        ),
       ),
     insertTransaction: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
@@ -39,11 +36,9 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
           'transaction',
         );
       }),
-    listInvoices: (query) =>
-      page(panel, 'invoices', query, async (before, limit) => {
-        const older = db.selectFrom('invoices').selectAll().where('id', '<', before);
-        return (await older.orderBy('id', 'desc').limit(limit).execute()).map(withNumber);
-      }),
+    listInvoices: (query) => listInvoices(panel, query),
+    streamInvoices: (filters) => streamInvoices(panel, filters),
+    totalInvoices: (filters) => totalInvoices(panel, filters),
     findInvoice: (id) => panel.guard(() => invoiceWith(db, id)),
     insertInvoice: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
@@ -72,24 +67,6 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
   };
 }
 
-/** Returns one page. `read` must return up to `limit` rows whose id is lower than `before`, with the highest id first. */
-function page<Row extends { readonly id: number }>(
-  panel: DatabasePool,
-  list: string,
-  { cursor, limit }: PageQuery,
-  read: (before: number, limit: number) => Promise<Row[]>,
-): Promise<{ rows: Row[]; next: string | null }> {
-  return panel.guard(async () => {
-    const before = cursor === undefined ? Number.MAX_SAFE_INTEGER : readCursor(cursor, list).id;
-    const rows = await read(before, limit + 1);
-    const shown = rows.slice(0, limit);
-    const last = shown.at(-1);
-    const next =
-      rows.length > shown.length && last !== undefined ? writeCursor({ sort: list, value: null, id: last.id }) : null;
-    return { rows: shown, next };
-  });
-}
-
 function transactions(db: Db) {
   return db
     .selectFrom('reseller_transactions')
@@ -104,8 +81,6 @@ function transactions(db: Db) {
       'at',
     ]);
 }
-
-const withNumber = <Row extends { readonly id: number }>(row: Row) => ({ ...row, number: invoiceNumberOf(row.id) });
 
 async function invoiceWith(db: Db, id: number) {
   const row = await db.selectFrom('invoices').selectAll().where('id', '=', id).executeTakeFirst();

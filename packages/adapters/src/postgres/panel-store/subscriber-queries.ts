@@ -2,6 +2,8 @@
 import { sql, type Expression, type RawBuilder, type SqlBool } from 'kysely';
 import type { ListSubscribersQuery, Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
 import type { Matches } from '@proxpanel/contracts/api/paging';
+import { allOf, anyOf } from './conditions.ts';
+import { matchingNote, type NoteMatches } from './note-search.ts';
 import { readCursor, writeCursor } from './cursor.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import {
@@ -9,6 +11,7 @@ import {
   collectMatches,
   COLLECT_LIMITS,
   containing,
+  containingByIndex,
   countSearched,
   matchingAddress,
   MAX_SCANNED_ROWS,
@@ -84,20 +87,21 @@ function narrowing(filters: SubscriberFilters, owner: OwnerId): Expression<SqlBo
   return found;
 }
 
-/** Returns all conditions, including the search text. */
-export async function conditions(db: Db, filters: SubscriberFilters, owner: OwnerId): Promise<Expression<SqlBool>> {
-  const search =
-    filters.search === '' ? [] : [(await matchingAddress(db, filters.search)) ?? containing(filters.search)];
-  return allOf([...narrowing(filters, owner), ...search]);
+/** Matches the search text in the fixed address and the note too. null: only names match. */
+async function beyondNames(db: Db, filters: SubscriberFilters, owner: OwnerId): Promise<NoteMatches | null> {
+  const { search, with_note: withNote = false } = filters;
+  const byAddress = await matchingAddress(db, search);
+  const scope = allOf(narrowing(filters, owner));
+  const byNote = withNote ? await matchingNote(db, search, { scope, most: COUNTED }) : null;
+  if (byAddress === null) return byNote;
+  return { condition: anyOf([byAddress, byNote?.condition ?? sql`false`]), isMany: byNote?.isMany === true };
 }
 
-function allOf(parts: readonly Expression<SqlBool>[]): RawBuilder<SqlBool> {
-  return parts.length === 0
-    ? sql`true`
-    : sql`${sql.join(
-        parts.map((part) => sql`(${part})`),
-        sql` AND `,
-      )}`;
+/** Returns all conditions, including the search text. */
+export async function conditions(db: Db, filters: SubscriberFilters, owner: OwnerId): Promise<Expression<SqlBool>> {
+  const parts = narrowing(filters, owner);
+  if (filters.search === '') return allOf(parts);
+  return allOf([...parts, (await beyondNames(db, filters, owner))?.condition ?? containingByIndex(filters.search)]);
 }
 
 /** For each order: the column by which the list is sorted, and its type. */
@@ -167,10 +171,11 @@ export async function listSubscribers(db: Db, query: ListSubscribersQuery, owner
   const parts = narrowing(query, owner);
   const page = { query, order, parts, wanted };
   const { search, sort } = query;
-  const byAddress = await matchingAddress(db, search);
-  if (search === '' || byAddress !== null) {
-    const all = byAddress === null ? parts : [...parts, byAddress];
-    const [ids, matches] = await Promise.all([idsAlong(db, order, all, wanted), countMatches(db, all)]);
+  const beyond = await beyondNames(db, query, owner);
+  if (search === '' || beyond !== null) {
+    const all = beyond === null ? parts : [...parts, beyond.condition];
+    const counted = beyond?.isMany === true ? matchesOf(Infinity) : countMatches(db, all);
+    const [ids, matches] = await Promise.all([idsAlong(db, order, all, wanted), counted]);
     return { ...(await readPage(db, query, order, ids)), matches };
   }
   const met = search.length < TRIGRAM ? null : await walk(db, page, owner, limits);

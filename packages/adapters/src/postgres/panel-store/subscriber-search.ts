@@ -10,6 +10,7 @@ import type { ListSubscribersQuery } from '@proxpanel/contracts/panel/subscriber
 import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
 import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from '../connections/before-migration.ts';
+import { anyOf, escapeLike } from './conditions.ts';
 
 type Db = DatabasePool['db'];
 
@@ -28,11 +29,7 @@ export const TRIGRAM = 3;
 export const NAME = sql`subscribers.name_key`;
 const NAME_WITHOUT_FIRST = sql`substr(${NAME}, 2)`;
 
-/**
- * In a search text, `_` and `%` are normal characters. So write a backslash before them, because they have a special meaning
- * in SQL.
- */
-const literal = (search: string): string => search.toLowerCase().replace(/[\\%_]/g, '\\$&');
+const literal = (search: string): string => escapeLike(search.toLowerCase());
 
 export function beginningWith(search: string): RawBuilder<SqlBool> {
   return sql<SqlBool>`${NAME} LIKE ${`${literal(search)}%`}`;
@@ -48,15 +45,18 @@ export function containing(search: string): RawBuilder<SqlBool> {
   return search.length < TRIGRAM ? beginningWith(search) : sql<SqlBool>`${NAME} LIKE ${`%${literal(search)}%`}`;
 }
 
+/** The same as `containing`, in the form that the two indexes of names can answer. */
+export function containingByIndex(search: string): RawBuilder<SqlBool> {
+  return search.length < TRIGRAM ? beginningWith(search) : anyOf([beginningWith(search), within(search)]);
+}
+
 /** Matches the subscriber whose fixed IP address is `search`, and names that contain it. null: nobody has this address. */
 export async function matchingAddress(db: Db, search: string): Promise<RawBuilder<SqlBool> | null> {
   const address = fixedIpSchema.safeParse(search).data;
   if (address === undefined) return null;
   const query = db.selectFrom('subscribers').select('id').where('fixed_ip', '=', address).executeTakeFirst();
   const holder = await unlessTableMissing(query, undefined);
-  return holder === undefined
-    ? null
-    : sql`subscribers.id = ${holder.id} OR ${beginningWith(search)} OR ${within(search)}`;
+  return holder === undefined ? null : anyOf([sql`subscribers.id = ${holder.id}`, containingByIndex(search)]);
 }
 
 export interface Order {

@@ -11,6 +11,7 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
+import { readSignInFacts } from './sign-in-facts.ts';
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { conditions, listSubscribers, subscriberRows, type OwnerId } from './subscriber-queries.ts';
@@ -46,6 +47,11 @@ export function createSubscriberStore(panel: DatabasePool): SubscriberStore {
       panel.guard(async () => {
         await find(db, id, owner);
         return usageOf(db, id);
+      }),
+    signInFacts: (id, owner) =>
+      panel.guard(async () => {
+        await find(db, id, owner);
+        return readSignInFacts(db, id);
       }),
     count: () =>
       panel.guard(async () => {

@@ -8,6 +8,7 @@ import * as records from '../../panel/records.ts';
 import * as resellers from '../../panel/resellers.ts';
 import * as services from '../../panel/services.ts';
 import { importLineSchema, importQuerySchema, MAX_IMPORT_BYTES } from '../../panel/subscriber-import.ts';
+import { signInOutlookSchema } from '../../panel/sign-in-outlook.ts';
 import * as subscribers from '../../panel/subscribers.ts';
 
 const users = { access: 'user', runsOn: 'any' } as const;
@@ -95,6 +96,13 @@ export const accountEndpoints = {
     path: '/api/subscribers/:id/usage',
     summary: 'What a subscriber has used, by day',
     reply: records.usageReplySchema,
+  },
+  signInOutlook: {
+    ...users,
+    method: 'GET',
+    path: '/api/subscribers/:id/sign-in',
+    summary: 'Whether RADIUS would accept the subscriber now, and at which speed',
+    reply: signInOutlookSchema,
   },
   listServices: {
     ...users,

@@ -2,6 +2,8 @@
 import type { Endpoint } from '../endpoint.ts';
 import { okReplySchema } from '../../primitives.ts';
 import { changeRadiusSettingsBodySchema, radiusSettingsReplySchema } from '../../radius/settings.ts';
+import * as audit from '../../panel/audit-search.ts';
+import * as invoices from '../../panel/invoice-search.ts';
 import * as records from '../../panel/records.ts';
 import * as subscribers from '../../panel/subscribers.ts';
 import * as uploads from '../../panel/uploads.ts';
@@ -16,8 +18,15 @@ export const recordEndpoints = {
     method: 'GET',
     path: '/api/audit-log',
     summary: 'Who did what, newest first',
-    query: records.pageQuerySchema,
+    query: audit.listAuditQuerySchema,
     reply: records.auditPageReplySchema,
+  },
+  listAuditActors: {
+    ...viewers,
+    method: 'GET',
+    path: '/api/audit-log/actors',
+    summary: 'The people and programs that the audit log names',
+    reply: audit.auditActorsReplySchema,
   },
   listTransactions: {
     ...viewers,
@@ -41,8 +50,24 @@ export const recordEndpoints = {
     method: 'GET',
     path: '/api/invoices',
     summary: 'Invoices, newest first',
-    query: records.pageQuerySchema,
+    query: invoices.listInvoicesQuerySchema,
     reply: records.invoicePageReplySchema,
+  },
+  invoiceTotals: {
+    ...viewers,
+    method: 'GET',
+    path: '/api/invoice-totals',
+    summary: 'The count and the sum of the matching invoices, by status',
+    query: invoices.invoiceFiltersSchema,
+    reply: invoices.invoiceTotalsSchema,
+  },
+  exportInvoices: {
+    ...viewers,
+    method: 'GET',
+    path: '/api/invoices.csv',
+    summary: 'The matching invoices as CSV',
+    query: invoices.exportInvoicesQuerySchema,
+    replyType: 'text/csv',
   },
   createInvoice: {
     ...admins,
