@@ -133,7 +133,7 @@ const PAGES: readonly [address: string, shown: (page: Page) => Locator][] = [
   ['/routers', (page) => card(page, 'Router recipe')],
   ['/resellers', (page) => page.getByText('There is no reseller yet.')],
   ['/invoices', (page) => page.getByText('There is no invoice yet.')],
-  ['/audit-log', (page) => page.getByText(`Create subscriber ${SUBSCRIBER}`)],
+  ['/audit-log', (page) => page.getByText(`Created subscriber ${SUBSCRIBER}`)],
   ['/settings/company', (page) => page.getByRole('button', { name: 'Change retention' })],
   ['/settings/branding', (page) => page.getByRole('button', { name: 'Upload Logo' })],
   ['/settings/license', (page) => page.getByRole('list', { name: 'Versions' })],
@@ -177,4 +177,38 @@ test('an invoice fits a phone, names its service, and keeps a phone number in or
   await page.goto('/audit-log');
   await expect(page.getByText('770 123')).toBeVisible();
   await expectInOrder(page);
+});
+
+test('on the secondary, a phone number leads to the state, the invoices and the changes of a subscriber', async ({
+  browser,
+}) => {
+  const panel = await testbed().server('main').panel().signIn();
+  const subscriber = { username: 'c1043', password: 'a-password', service_id: 1, note: 'Rami Khoury, 03 123 456' };
+  const { id } = await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', subscriber));
+  const invoice = await panel.expectOk(
+    panel.post<{ id: number; number: string }>('/api/invoices', { subscriber_id: id, amount_minor: 2_500 }),
+  );
+  await panel.expectOk(panel.patch(`/api/invoices/${String(invoice.id)}`, { row_version: 0, status: 'paid' }));
+  await panel.expectOk(panel.patch(`/api/subscribers/${String(id)}`, { row_version: 0, is_active: false }));
+  const { postgres } = testbed().server('secondary');
+  await expect
+    .poll(() => postgres.query('SELECT FROM subscribers WHERE NOT is_active AND id = $1', [id]))
+    .toHaveLength(1);
+
+  const page = await openSignedIn(browser, 'secondary', '/subscribers');
+  await page.setViewportSize({ width: 360, height: 800 });
+  await page.getByLabel('Search').fill('+961 3 123456');
+  await expect(page.getByText(subscriber.note)).toBeVisible();
+  await page.getByRole('link', { name: 'c1043' }).click();
+  await expect(page.getByText('A sign-in would be refused now. The account is inactive')).toBeVisible();
+  await expect(card(page, 'Its invoices').getByRole('row', { name: `${invoice.number} paid` })).toBeVisible();
+  await expectAccessible(page, 'a subscriber with invoices');
+  const download = page.waitForEvent('download');
+  await page.getByRole('link', { name: 'Export as CSV' }).click();
+  expect(await readFile(await (await download).path(), 'utf8')).toMatch(
+    /^\ufeffnumber,.*\r\nINV-\d+,\d+,c1043,.*,25\.00,.*\r\n$/,
+  );
+  await page.getByRole('link', { name: 'Who changed this?' }).click();
+  await expect(page.getByRole('row', { name: 'Disabled subscriber c1043' })).toContainText('admin');
+  await expectAccessible(page, 'the audit log of one record');
 });

@@ -1,4 +1,4 @@
-/** Reads an endpoint of the table. A read that polls or selects has a hook of its own. */
+/** Reads an endpoint of the table. A read that selects, or polls at a changing pace, has a hook of its own. */
 import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { keepPreviousData, useQuery, type QueryKey, type UseQueryResult } from '@tanstack/react-query';
 import { call, type CallArguments, type RequestOf } from './client.ts';
@@ -9,6 +9,7 @@ interface CachePolicy {
   prefix: QueryKey;
   staleTime?: number | 'static';
   gcTime?: number;
+  refetchInterval?: number;
   placeholderData?: typeof keepPreviousData;
 }
 
@@ -18,7 +19,9 @@ const PAGED: CachePolicy = { ...PANEL, placeholderData: keepPreviousData };
 
 /** Declared here, so that all readers of an endpoint cache it alike. */
 const QUERIES = {
+  invoiceTotals: PANEL,
   listAudit: PAGED,
+  listAuditActors: PANEL,
   listBandwidthRules: PANEL,
   listInvoices: PAGED,
   listNas: PANEL,
@@ -41,6 +44,8 @@ const QUERIES = {
   readSubscriber: PANEL,
   // It contains the address of the present main, so it is read each time it is shown.
   routerLine: { ...PANEL, gcTime: 0 },
+  // An expiry, a rule or a quota changes it while the page is open.
+  signInOutlook: { ...PANEL, refetchInterval: 15_000 },
   subscriberUsage: PANEL,
 } satisfies Partial<Record<EndpointName, CachePolicy>>;
 

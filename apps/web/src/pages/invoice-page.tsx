@@ -3,6 +3,7 @@ import { Link, useParams } from 'react-router';
 import { notLoaded } from '../api/not-loaded.ts';
 import { rowIdOf } from '../api/row-id.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
+import { AuditLink } from '../features/panel/audit/audit-link.tsx';
 import { InvoiceSheet } from '../features/panel/invoices/invoice-sheet.tsx';
 import { Button } from '../ui/button.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
@@ -27,14 +28,17 @@ function Shown({ id }: { id: number }) {
           {t`All invoices`}
         </Link>
         {isLoaded ? (
-          <Button
-            kind="primary"
-            onClick={() => {
-              window.print();
-            }}
-          >
-            {t`Print`}
-          </Button>
+          <div className="flex flex-wrap justify-end gap-2">
+            <AuditLink entity="invoice" id={id} />
+            <Button
+              kind="primary"
+              onClick={() => {
+                window.print();
+              }}
+            >
+              {t`Print`}
+            </Button>
+          </div>
         ) : null}
       </div>
       {isLoaded ? (

@@ -37,7 +37,7 @@ test('an invoice from a subscriber’s page needs no typing', async () => {
   const user = openPanel('/subscribers/1');
   await user.click(await screen.findByRole('link', { name: 'Make an invoice' }));
   await screen.findByDisplayValue('19.99');
-  expect(screen.getByDisplayValue('amina')).toBe(screen.getByLabelText('Subscriber'));
+  expect(screen.getByDisplayValue('amina')).toBe(within(screen.getByRole('dialog')).getByLabelText('Subscriber'));
   await user.click(screen.getByRole('button', { name: 'Make invoice' }));
   await waitFor(() => {
     expect(screen.queryByRole('dialog')).toBeNull();

@@ -146,6 +146,7 @@ test('the audit log says who did what, in words, page by page', async () => {
     action: 'create',
     entity: 'bandwidth_rule',
     entity_id: '7',
+    entity_name: 'Night',
     changes: { name: 'Night' },
   });
   server.use(
@@ -157,7 +158,7 @@ test('the audit log says who did what, in words, page by page', async () => {
     ),
   );
   const user = openPanel('/audit-log');
-  const cell = await screen.findByRole('cell', { name: /^Change subscriber 1/ });
+  const cell = await screen.findByRole('cell', { name: /^Changed subscriber amina/ });
   expect(
     within(cell)
       .getAllByRole('listitem')
@@ -165,7 +166,7 @@ test('the audit log says who did what, in words, page by page', async () => {
   ).toEqual(['Note: nothing → “pays in cash”', 'Password: changed']);
   expect(screen.getByRole('cell', { name: /^admin ?203\.0\.113\.7$/ })).toBeTruthy();
   await user.click(screen.getByRole('button', { name: 'Next' }));
-  const created = await screen.findByRole('cell', { name: /^Create bandwidth rule Night/ });
+  const created = await screen.findByRole('cell', { name: /^Created bandwidth rule Night/ });
   expect(created.querySelector('details')?.open).toBe(false);
   expect(screen.getByRole('button', { name: 'Next' })).toHaveProperty('disabled', true);
 });

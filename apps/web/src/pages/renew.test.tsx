@@ -2,7 +2,7 @@ import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { subscriber } from '../testing/panel-fixtures.ts';
+import { signInOutlook, subscriber } from '../testing/panel-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
 import { dateTimeText } from '../ui/format.ts';
 
@@ -59,4 +59,14 @@ test('without a service, the button says what is missing', async () => {
   await clickRenew(() => subscriber({ service_id: null }), null);
   expect(screen.getByRole('button', { name: 'Renew', description: 'Choose a service first.' })).toBeTruthy();
   expect(screen.queryByRole('dialog')).toBeNull();
+});
+
+test('with a used-up quota, the dialog names the day of its reset', async () => {
+  const outlook = signInOutlook({ reason: 'monthly_quota', slow_until: '2031-02-17' });
+  server.use(http.get('/api/subscribers/1/sign-in', () => HttpResponse.json(outlook)));
+  await clickRenew(() => subscriber(), NEW_EXPIRY);
+  const note = await within(screen.getByRole('dialog')).findByText(/quota/);
+  expect(note.textContent).toBe(
+    'The monthly quota is used up, so it stays slow until the quota is reset on 17 Feb 2031. Renewing does not change that.',
+  );
 });

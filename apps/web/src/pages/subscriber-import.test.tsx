@@ -106,7 +106,7 @@ test('errors have their row, field and cause, and prevent the import', async () 
 
 test('suspicious values can be accepted, and then are warnings beside the counts', async () => {
   const found = { row: 2, field: 'expires_at', sentence: 'A Hijri year.' } as const;
-  const counts = { ...COUNTS, suspicious: 2, expired: 2, inactive: 1 };
+  const counts = { ...COUNTS, suspicious: 2, expired: 2, inactive: 1, without_service: 2 };
   replyWith((query) => [
     query['accept_suspicious'] === 'true'
       ? { ...CHECKED, counts, warnings: [{ ...found, more_rows: 1 }] }
@@ -118,6 +118,7 @@ test('suspicious values can be accepted, and then are warnings beside the counts
   expect(screen.getByText('A Hijri year.').textContent).toBe('Row 2 and 1 more · Expires: A Hijri year.');
   screen.getByText('New or changed subscribers who have expired: 2');
   screen.getByText('New or changed subscribers who are not active: 1');
+  screen.getByText(/without a service, who get no speed limit.*: 2$/);
 });
 
 test("an older main's report offers no option that it would refuse", async () => {

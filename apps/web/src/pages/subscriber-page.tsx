@@ -3,6 +3,8 @@ import { Link, useNavigate, useParams } from 'react-router';
 import { notLoaded } from '../api/not-loaded.ts';
 import { rowIdOf } from '../api/row-id.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
+import { AuditLink } from '../features/panel/audit/audit-link.tsx';
+import { SubscriberInvoices } from '../features/panel/invoices/subscriber-invoices.tsx';
 import { SubscriberDetails } from '../features/panel/subscribers/subscriber-details.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useTitle } from '../ui/use-title.ts';
@@ -33,6 +35,8 @@ function Shown({ id }: { id: number }) {
       ) : (
         <SubscriberDetails
           subscriber={subscriber.data}
+          auditLink={<AuditLink entity="subscriber" id={id} />}
+          invoices={<SubscriberInvoices id={id} />}
           onRemoved={() => {
             void navigate('/subscribers');
           }}

@@ -2,6 +2,8 @@
 import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
+import type { InvoiceTotals } from '@proxpanel/contracts/panel/invoice-search';
+import type { SignInOutlook, SignInSpeed } from '@proxpanel/contracts/panel/sign-in-outlook';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import type { AuditEntry, BandwidthRule, Invoice } from '@proxpanel/contracts/panel/records';
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
@@ -194,6 +196,20 @@ export function invoice(changes: Partial<Invoice> = {}): Invoice {
   };
 }
 
+export function invoiceTotals(changes: Partial<InvoiceTotals> = {}): InvoiceTotals {
+  const none = { count: 0, amount_minor: 0 };
+  return { open: none, paid: none, cancelled: none, ...changes };
+}
+
+export function signInOutlook(speed: Partial<SignInSpeed> = {}, changes: Partial<SignInOutlook> = {}): SignInOutlook {
+  return {
+    refusals: [],
+    speed: { reason: 'service', download_kbps: 20_000, upload_kbps: 512, rule_name: null, slow_until: null, ...speed },
+    is_at_session_limit: false,
+    ...changes,
+  };
+}
+
 export function auditEntry(changes: Partial<AuditEntry> = {}): AuditEntry {
   return {
     id: 100,
@@ -203,6 +219,7 @@ export function auditEntry(changes: Partial<AuditEntry> = {}): AuditEntry {
     action: 'change',
     entity: 'subscriber',
     entity_id: '1',
+    entity_name: 'amina',
     changes: { note: ['', 'pays in cash'], password: 'changed' },
     ...changes,
   };

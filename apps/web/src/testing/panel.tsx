@@ -14,7 +14,15 @@ import { makeQueryClient } from '../api/query-client.ts';
 import { PanelRoutes } from '../pages/panel-routes.tsx';
 import { resetClusterPage } from '../stores/cluster-page.ts';
 import { figures } from './figure-fixtures.ts';
-import { coaStatus, me, panelSettings, radiusSettings, retention } from './panel-fixtures.ts';
+import {
+  coaStatus,
+  invoiceTotals,
+  signInOutlook,
+  me,
+  panelSettings,
+  radiusSettings,
+  retention,
+} from './panel-fixtures.ts';
 import { standaloneStatus } from './status-fixtures.ts';
 
 /** The session can be refreshed. A test in which the session has ended replaces this handler. */
@@ -37,6 +45,10 @@ export const server = setupServer(
   http.get('/api/nas', () => HttpResponse.json({ devices: [], radius_address: '10.0.0.1' })),
   http.get('/api/nas/coa', () => HttpResponse.json(coaStatus())),
   http.get('/api/subscribers/:id/sessions', () => HttpResponse.json({ sessions: [], coa_routers: 'none' })),
+  http.get('/api/subscribers/:id/sign-in', () => HttpResponse.json(signInOutlook())),
+  http.get('/api/invoices', () => HttpResponse.json({ rows: [], next: null })),
+  http.get('/api/invoice-totals', () => HttpResponse.json(invoiceTotals())),
+  http.get('/api/audit-log/actors', () => HttpResponse.json({ actors: ['admin', 'sara'] })),
   http.get('/api/settings', () => HttpResponse.json(panelSettings())),
   http.get('/api/settings/radius', () => HttpResponse.json(radiusSettings())),
   http.get('/api/settings/retention', () => HttpResponse.json(retention())),

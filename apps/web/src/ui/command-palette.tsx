@@ -8,6 +8,8 @@ export interface PaletteItem {
   name: string;
   /** More about the item, at the end of its line. */
   hint?: string | undefined;
+  /** The search for which the server returned it. The list keeps it for this text, even if its name does not match. */
+  foundBy?: string;
   onChoose: () => void;
 }
 
@@ -66,12 +68,14 @@ export function CommandPalette({ title, typed, onType, groups, onClose }: Comman
                   {items.map((item) => (
                     <Command.Item
                       key={item.name}
-                      value={`${item.name} ${name}`}
+                      value={`${item.name} ${name} ${item.foundBy ?? ''}`}
                       onSelect={item.onChoose}
                       className="flex min-h-(--control) cursor-pointer items-center justify-between gap-4 rounded-md px-3 py-1.5 data-[selected=true]:bg-sunken forced-colors:data-[selected=true]:underline"
                     >
                       <span className="min-w-0 break-words">{item.name}</span>
-                      {item.hint === undefined ? null : <span className="text-sm text-muted">{item.hint}</span>}
+                      {item.hint === undefined ? null : (
+                        <span className="max-w-1/2 truncate text-sm text-muted">{item.hint}</span>
+                      )}
                     </Command.Item>
                   ))}
                 </Command.Group>

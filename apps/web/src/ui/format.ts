@@ -150,6 +150,11 @@ export function dateText(at: string): string {
   return new Date(at).toLocaleDateString(locale(), DAY);
 }
 
+/** Formats a day of the calendar, `2027-01-05`, which is the same in every time zone. */
+export function dayText(day: string): string {
+  return dateText(`${day}T12:00`);
+}
+
 /** Converts a time for `<input type="datetime-local">`, in the reader's time zone. null becomes ''. */
 export function timeInputText(at: string | null): string {
   if (at === null) return '';

@@ -31,12 +31,14 @@ export function useCursorPages(list: string): CursorPages {
   };
 }
 
+const PAGE_SIZES = [25, 50, 100, 200] as const;
+
 interface PagerProps {
   pages: CursorPages;
   /** Cursor of the next page. null: this is the last page. */
   next: string | null;
   busy: boolean;
-  size?: { value: number; choices: readonly number[]; onChange: (size: number) => void };
+  size?: { value: number; onChange: (size: number) => void };
 }
 
 /**
@@ -69,7 +71,7 @@ export function Pager({ pages, next, busy, size }: PagerProps) {
               size.onChange(Number(event.currentTarget.value));
             }}
           >
-            {size.choices.map((choice) => (
+            {PAGE_SIZES.map((choice) => (
               <option key={choice} value={choice}>
                 {choice}
               </option>

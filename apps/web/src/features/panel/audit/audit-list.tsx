@@ -1,17 +1,18 @@
 import { t } from '@lingui/core/macro';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
-import { useState } from 'react';
+import type { AuditFilters } from '@proxpanel/contracts/panel/audit-search';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
+import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
+import { isFiltered } from '../filters.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
-import { Pager, useCursorPages } from '../../../ui/pager.tsx';
+import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { changeTexts } from '../../change-text.ts';
-import { actorText, deedText, splitOrigin, subjectText } from './deed-text.ts';
-
-const sizes = [25, 50, 100, 200] as const;
+import { AuditFilterFields, useAuditAddress } from './audit-filters.tsx';
+import { actorText, deedOf, recordText, splitOrigin } from './deed-text.ts';
 
 /** An entry with more fields shows them on demand. */
 const MAX_OPEN_FIELDS = 3;
@@ -54,16 +55,17 @@ const columns = (): readonly Column<AuditEntry>[] => [
 
 function Deed({ entry }: { entry: AuditEntry }) {
   const { origin, changes } = splitOrigin(entry);
-  const texts = changeTexts(changes);
+  const texts = changeTexts(useNamesForIds(changes));
+  const { text, isComplete } = deedOf(entry);
   const title = (
     <>
-      {deedText(entry)} <bdi className="font-semibold">{subjectText(entry)}</bdi>
+      <span className="font-medium">{text}</span>
       {origin === null ? null : <span className="block text-sm text-muted"> {origin}</span>}
     </>
   );
   if (texts.length === 0) return title;
   return (
-    <details open={entry.action === 'change' && texts.length <= MAX_OPEN_FIELDS}>
+    <details open={entry.action === 'change' && !isComplete && texts.length <= MAX_OPEN_FIELDS}>
       <summary className="w-fit">{title}</summary>
       <ul className="ps-4 text-sm text-muted">
         {texts.map((text) => (
@@ -74,28 +76,80 @@ function Deed({ entry }: { entry: AuditEntry }) {
   );
 }
 
-/** Shows the audit log: who did what and from where, newest first. */
+/** Replaces the ids of services and resellers by their names, unless one of them was removed. */
+function useNamesForIds(changes: AuditEntry['changes']): AuditEntry['changes'] {
+  const services = useApiQuery('listServices', { enabled: 'service_id' in changes }).data?.services ?? [];
+  const resellers = useApiQuery('listResellers', { enabled: 'reseller_id' in changes }).data?.resellers ?? [];
+  const known = new Map([
+    ['service_id', new Map(services.map(({ id, name }) => [id, name]))],
+    ['reseller_id', new Map(resellers.map(({ id, username }) => [id, username]))],
+  ]);
+  const named = Object.entries(changes).map(([field, change]): [string, unknown] => {
+    const names = [change].flat().map((id) => (id === null ? null : known.get(field)?.get(Number(id))));
+    if (!known.has(field) || names.includes(undefined)) return [field, change];
+    return [field.replace(/_id$/, ''), Array.isArray(change) ? names : names[0]];
+  });
+  return Object.fromEntries(named);
+}
+
+/** Shows the audit log: who did what and from where, newest first. Its filters are in the page's address. */
 export function AuditList() {
-  const [limit, setLimit] = useState<number>(50);
-  const pages = useCursorPages(`audit ${String(limit)}`);
-  const log = useApiQuery('listAudit', { query: { cursor: pages.cursor, limit } });
+  const address = useAuditAddress();
+  const { view, change, pages } = address;
+  const { limit, ...filters } = view;
+  const log = useApiQuery('listAudit', { query: { ...view, cursor: pages.cursor } });
+  const rows = log.data?.rows ?? [];
   return (
     <Card title={t`Newest first`}>
-      {log.data === undefined ? (
-        <NotLoaded {...notLoaded(log)} />
-      ) : log.data.rows.length === 0 ? (
-        <p className="text-muted">{t`Nothing has been done yet.`}</p>
-      ) : (
-        <div className="flex flex-col gap-4">
-          <Table label={t`Audit log`} columns={columns()} rows={log.data.rows} rowKey={(row) => row.id} />
-          <Pager
-            pages={pages}
-            next={log.data.next}
-            busy={log.isPlaceholderData}
-            size={{ value: limit, choices: sizes, onChange: setLimit }}
-          />
-        </div>
-      )}
+      <div className="flex flex-col gap-4">
+        <AuditFilterFields {...address} />
+        <OneRecord
+          filters={filters}
+          name={log.isPlaceholderData ? null : (rows[0]?.entity_name ?? null)}
+          onEnd={() => {
+            change({ entity: undefined, entity_id: undefined });
+          }}
+        />
+        {log.data === undefined || log.isError ? (
+          <NotLoaded {...notLoaded(log)} />
+        ) : rows.length === 0 ? (
+          <p className="text-muted" role="status">
+            {isFiltered(filters) ? t`No entry matches.` : t`Nothing has been done yet.`}
+          </p>
+        ) : (
+          <>
+            <Table label={t`Audit log`} columns={columns()} rows={rows} rowKey={(row) => row.id} />
+            <Pager
+              pages={pages}
+              next={log.data.next}
+              busy={log.isPlaceholderData}
+              size={{
+                value: limit,
+                onChange: (size) => {
+                  change({ limit: size });
+                },
+              }}
+            />
+          </>
+        )}
+      </div>
     </Card>
+  );
+}
+
+/** Names the record that a link has chosen, because no field shows that filter. */
+function OneRecord({ filters, name, onEnd }: { filters: AuditFilters; name: string | null; onEnd: () => void }) {
+  const { entity = '', entity_id: id = '' } = filters;
+  if (id === '') return null;
+  return (
+    <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+      <p className="wrap-anywhere">
+        {t`Only the entries of ${{ record: recordText({ entity, entity_id: id, entity_name: name }) }}.`}{' '}
+        {entity === 'subscriber' ? (
+          <span className="text-muted">{t`An import has one entry for its whole file, which is not shown here.`}</span>
+        ) : null}
+      </p>
+      <Button onClick={onEnd}>{t`Show all records`}</Button>
+    </div>
   );
 }

@@ -36,7 +36,7 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState(subscriber);
   const [typed, setTyped] = useDebouncedText(search, setSearch);
-  const query = { search: search.trim(), sort: 'username', limit: SHOWN_MATCHES } as const;
+  const query = { search: search.trim(), with_note: 'true', sort: 'username', limit: SHOWN_MATCHES } as const;
   const matches = useApiQuery('listSubscribers', { query, enabled: query.search !== '' });
   const found = query.search === '' ? [] : (matches.data?.subscribers ?? []);
   // The chosen subscriber stays in the list, whatever the search finds.
@@ -66,7 +66,7 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
       <TextField
         label={t`Find a subscriber`}
         type="search"
-        placeholder={t`Part of a user name`}
+        placeholder={t`User name or note`}
         maxLength={64}
         value={typed}
         onChange={(event) => {

@@ -12,6 +12,7 @@ import { CLUSTER_SETTINGS, CLUSTER_TAB, dialogPaths, serverAddress } from '../..
 import { leftToRight } from '../../../stores/language.ts';
 import { copyText } from '../../../ui/clipboard.ts';
 import { CommandPalette, type PaletteGroup, type PaletteItem } from '../../../ui/command-palette.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 import { pageKeys } from './shortcut-of.ts';
 
@@ -41,7 +42,7 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
   const [typed, setTyped] = useDebouncedText(search, setSearch);
   const isSearch = search.trim().length >= FEWEST_LETTERS;
   const subscribers = useApiQuery('listSubscribers', {
-    query: { search: search.trim(), limit: SHOWN_SUBSCRIBERS },
+    query: { search: search.trim(), with_note: 'true', limit: SHOWN_SUBSCRIBERS },
     enabled: isSearch,
   }).data?.subscribers;
   const found = isSearch ? (subscribers ?? []) : [];
@@ -69,7 +70,13 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
     window.print();
   };
   const groups: readonly PaletteGroup[] = [
-    { name: t`Subscribers`, items: found.map(({ id, username }) => open(username, `/subscribers/${String(id)}`)) },
+    {
+      name: t`Subscribers`,
+      items: found.map(({ id, username, note }) => ({
+        ...open(username, `/subscribers/${String(id)}`, note === '' ? undefined : typedText(note)),
+        foundBy: search,
+      })),
+    },
     { name: t`Pages`, items: pages.map(({ name, address }) => open(name, address)) },
     ...(seesAll && status !== undefined && status.cluster !== null ? groupsOf(status, open, copy) : []),
     { name: t`This page`, items: [{ name: t`Print…`, onChoose: print }] },

@@ -11,6 +11,7 @@ import { Fact } from '../../../ui/card.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
+import { slowText } from './sign-in-words.ts';
 
 /** Shows the expiry that a renewal gives, and saves it. */
 export function RenewDialog({ subscriber, onClose }: { subscriber: Subscriber; onClose: () => void }) {
@@ -51,10 +52,13 @@ const expiryText = (at: string | null): string => (at === null ? t`never` : date
 
 function Preview({ renewal }: { renewal: Renewal }) {
   const { subscriber, expires_at: expiresAt } = renewal;
+  const speed = useApiQuery('signInOutlook', { params: { id: subscriber.id } }).data?.speed ?? null;
+  const slow = speed === null ? null : slowText(speed);
   const notes = [
     ...reasonsAgainst(renewal),
     ...(subscriber.expires_at === null && expiresAt !== null ? [t`It has no expiry now. Renewing gives it one.`] : []),
     ...(subscriber.is_active ? [] : [t`It stays inactive, so it cannot connect.`]),
+    ...(slow === null ? [] : [slow, t`Renewing does not change that.`]),
   ];
   return (
     <>

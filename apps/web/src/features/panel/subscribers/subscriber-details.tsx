@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { Link } from 'react-router';
 import { toast } from 'sonner';
 import { useSubscriberSessions } from '../../../api/coa.ts';
@@ -17,12 +17,21 @@ import { WriteButton } from '../../../ui/write-button.tsx';
 import { SessionsCard } from './sessions-card.tsx';
 import { WhenItApplies } from '../when-it-applies.tsx';
 import { RenewDialog } from './renew-dialog.tsx';
+import { SignInLine } from './sign-in-line.tsx';
 import { StateBadges } from './state-badges.tsx';
 import { SubscriberDialog } from './subscriber-dialog.tsx';
 import { UsageCard } from './usage-card.tsx';
 
+interface SubscriberDetailsProps {
+  subscriber: Subscriber;
+  /** Resellers are shown neither of these two. */
+  auditLink: ReactNode;
+  invoices: ReactNode;
+  onRemoved: () => void;
+}
+
 /** Shows one subscriber with traffic and possible actions. */
-export function SubscriberDetails({ subscriber, onRemoved }: { subscriber: Subscriber; onRemoved: () => void }) {
+export function SubscriberDetails({ subscriber, auditLink, invoices, onRemoved }: SubscriberDetailsProps) {
   const [dialog, setDialog] = useState<{ kind: 'edit' | 'renew' | 'remove'; subscriber: Subscriber } | null>(null);
   const seesAll = canSeeAll(useMe().data);
   const { reasons } = useWrites();
@@ -33,6 +42,7 @@ export function SubscriberDetails({ subscriber, onRemoved }: { subscriber: Subsc
   };
   return (
     <div className="flex flex-col gap-5">
+      <SignInLine subscriber={subscriber} />
       <Card
         title={t`Account`}
         aside={<StateBadges subscriber={{ ...subscriber, is_online: isOnline ?? subscriber.is_online }} />}
@@ -69,9 +79,11 @@ export function SubscriberDetails({ subscriber, onRemoved }: { subscriber: Subsc
           >
             {t`Remove`}
           </WriteButton>
+          {seesAll ? auditLink : null}
         </div>
       </Card>
       <SessionsCard subscriber={subscriber} />
+      {seesAll ? invoices : null}
       <UsageCard id={subscriber.id} />
       {/* Use the row from when the dialog was opened. A poll must not replace it while the person edits. */}
       {dialog?.kind === 'edit' ? <SubscriberDialog subscriber={dialog.subscriber} onClose={close} /> : null}

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
-import type { UseFormReturn } from 'react-hook-form';
+import { useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
@@ -8,8 +8,10 @@ import { canSeeAll, useMe } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { dateTimeText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
 import { WhenItApplies } from '../when-it-applies.tsx';
+import { noServiceText } from './sign-in-words.ts';
 import {
   createBody,
   subscriberFormSchema,
@@ -59,7 +61,7 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
       [t`Password`, values.password === '' ? t`as it is` : t`a new one`],
       [t`Service`, nameIn(services, values.service_id)],
       [t`Reseller`, nameIn(resellers, values.reseller_id)],
-      [t`Expires`, values.expires_at === '' ? t`never` : values.expires_at.replace('T', ' ')],
+      [t`Expires`, values.expires_at === '' ? t`never` : dateTimeText(values.expires_at)],
       [t`Fixed IP address`, values.fixed_ip],
       [t`Active`, values.is_active ? t`yes` : t`no`],
       [t`Note`, typedText(values.note)],
@@ -109,6 +111,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
   const keepsSecrets = me?.keeps_secrets ?? true;
   const { register, formState } = form;
   const { errors } = formState;
+  const [serviceId, expiry] = useWatch({ control: form.control, name: ['service_id', 'expires_at'] });
   const isNew = row === null;
   return (
     <div className="grid items-start gap-4 sm:grid-cols-2">
@@ -126,7 +129,12 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
         error={errors.password?.message}
         {...register('password')}
       />
-      <SelectField label={t`Service`} error={errors.service_id?.message} {...register('service_id')}>
+      <SelectField
+        label={t`Service`}
+        hint={serviceId === '' ? noServiceText(expiry !== '') : undefined}
+        error={errors.service_id?.message}
+        {...register('service_id')}
+      >
         <Choices choices={services} />
       </SelectField>
       {seesAll ? (
@@ -152,7 +160,12 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
           {...register('fixed_ip')}
         />
       ) : null}
-      <TextField label={t`Note`} error={errors.note?.message} {...register('note')} />
+      <TextField
+        label={t`Note`}
+        hint={t`For example a name and a phone number. The search finds it.`}
+        error={errors.note?.message}
+        {...register('note')}
+      />
       <CheckField
         label={t`Active`}
         hint={t`Otherwise it cannot connect.`}

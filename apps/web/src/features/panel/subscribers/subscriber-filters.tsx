@@ -1,9 +1,7 @@
 import { t } from '@lingui/core/macro';
-import { subscriberStateSchema } from '@proxpanel/contracts/panel/subscribers';
 import { canSeeAll, useMe } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
-import { SelectField, TextField } from '../../../ui/field.tsx';
-import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
+import { ChoiceFilter, choicesOf, TextFilter } from '../filters.tsx';
 import type { ListChange, ListView } from './list-address.ts';
 
 const stateWords = (): Record<NonNullable<ListView['state']>, string> => ({
@@ -24,38 +22,26 @@ export function SubscriberFilters({ view, onChange }: SubscriberFiltersProps) {
   const seesAll = canSeeAll(useMe().data);
   const services = useApiQuery('listServices').data?.services ?? [];
   const resellers = useApiQuery('listResellers', { enabled: seesAll }).data?.resellers ?? [];
-  const [search, setSearch, searchNow] = useDebouncedText(view.search, (text) => {
-    onChange({ search: text });
-  });
   return (
     <div role="search" className={`grid grid-cols-2 gap-3 ${seesAll ? 'lg:grid-cols-4' : 'lg:grid-cols-3'}`}>
-      <TextField
+      <TextFilter
         label={t`Search`}
-        type="search"
-        placeholder={t`User name or fixed IP`}
-        maxLength={64}
-        value={search}
-        onChange={(event) => {
-          setSearch(event.currentTarget.value);
+        placeholder={t`User name, note or fixed IP`}
+        value={view.search}
+        onChange={(search) => {
+          onChange({ search });
         }}
-        onBlur={searchNow}
       />
-      <SelectField
+      <ChoiceFilter
         label={t`State`}
-        value={view.state ?? ''}
-        onChange={(event) => {
-          const parsed = subscriberStateSchema.safeParse(event.currentTarget.value);
-          onChange({ state: parsed.success ? parsed.data : undefined });
+        everything={t`Every state`}
+        id={view.state}
+        choices={choicesOf(stateWords())}
+        onChange={(state) => {
+          onChange({ state });
         }}
-      >
-        <option value="">{t`Every state`}</option>
-        {subscriberStateSchema.options.map((state) => (
-          <option key={state} value={state}>
-            {stateWords()[state]}
-          </option>
-        ))}
-      </SelectField>
-      <IdFilter
+      />
+      <ChoiceFilter
         label={t`Service`}
         everything={t`Every service`}
         id={view.service_id}
@@ -65,7 +51,7 @@ export function SubscriberFilters({ view, onChange }: SubscriberFiltersProps) {
         }}
       />
       {seesAll ? (
-        <IdFilter
+        <ChoiceFilter
           label={t`Reseller`}
           everything={t`Every reseller`}
           id={view.reseller_id}
@@ -76,35 +62,5 @@ export function SubscriberFilters({ view, onChange }: SubscriberFiltersProps) {
         />
       ) : null}
     </div>
-  );
-}
-
-interface IdFilterProps {
-  label: string;
-  everything: string;
-  id: number | undefined;
-  choices: readonly { id: number; name: string }[];
-  onChange: (id: number | undefined) => void;
-}
-
-function IdFilter({ label, everything, id, choices, onChange }: IdFilterProps) {
-  const isKnown = id === undefined || choices.some((choice) => choice.id === id);
-  return (
-    <SelectField
-      label={label}
-      value={id ?? ''}
-      onChange={(event) => {
-        const { value } = event.currentTarget;
-        onChange(value === '' ? undefined : Number(value));
-      }}
-    >
-      <option value="">{everything}</option>
-      {isKnown ? null : <option value={id}>{t`Number ${id}`}</option>}
-      {choices.map((choice) => (
-        <option key={choice.id} value={choice.id} dir="auto">
-          {choice.name}
-        </option>
-      ))}
-    </SelectField>
   );
 }

@@ -2,7 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { Matches } from '@proxpanel/contracts/api/paging';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { useState } from 'react';
-import { Link, useSearchParams } from 'react-router';
+import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
 import { exportAddress } from '../../../api/subscribers.ts';
@@ -10,27 +10,23 @@ import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
+import { isFiltered } from '../filters.tsx';
 import { countText, dateText, dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
-import { Pager, useCursorPages } from '../../../ui/pager.tsx';
+import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
+import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
-import { addressOf, filtersOf, pageSizes, queryOf, viewOf, type ListChange, type ListView } from './list-address.ts';
+import { filtersOf, queryOf, useSubscriberAddress, type ListChange, type ListView } from './list-address.ts';
 import { StateBadges } from './state-badges.tsx';
 import { SubscriberDialog } from './subscriber-dialog.tsx';
 import { SubscriberFilters } from './subscriber-filters.tsx';
 
 /** Lists all subscribers that match the filters, page by page. Filters and order are in the page's address. */
 export function SubscriberList() {
-  const [address, setAddress] = useSearchParams();
+  const { view, change, pages } = useSubscriberAddress();
   const [edited, setEdited] = useState<Subscriber | 'new' | null>(null);
-  const view = viewOf(address);
-  const pages = useCursorPages(addressOf(view).toString());
   const list = useApiQuery('listSubscribers', { query: queryOf(view, pages.cursor) });
-  const change = (changed: ListChange): void => {
-    // Replace the entry in the browser's history. So "Back" leaves the list, and does not undo the search letter by letter.
-    setAddress((now) => addressOf({ ...viewOf(now), ...changed } as ListView), { replace: true });
-  };
   return (
     <Card
       title={t`All subscribers`}
@@ -60,7 +56,6 @@ export function SubscriberList() {
               busy={list.isPlaceholderData}
               size={{
                 value: view.limit,
-                choices: pageSizes,
                 onChange: (limit) => {
                   change({ limit });
                 },
@@ -97,8 +92,7 @@ function ListActions({ view, onAdd }: { view: ListView; onAdd: () => void }) {
 }
 
 function matchesText({ count, more }: Matches, view: ListView): string {
-  const isFiltered = Object.values(filtersOf(view)).some((value) => value !== undefined && value !== '');
-  if (count === 0) return isFiltered ? t`Nobody matches.` : t`No subscribers yet.`;
+  if (count === 0) return isFiltered(filtersOf(view)) ? t`Nobody matches.` : t`No subscribers yet.`;
   return more ? t`More than ${{ count: countText(count) }} match.` : t`${{ count: countText(count) }} found`;
 }
 
@@ -123,7 +117,12 @@ function SubscriberTable({ view, rows, onChange, onEdit }: SubscriberTableProps)
     };
   };
   const columns: Column<Subscriber>[] = [
-    { key: 'username', title: t`User name`, order: order('username'), cell: (row) => <NameLink subscriber={row} /> },
+    {
+      key: 'username',
+      title: t`User name`,
+      order: order('username'),
+      cell: (row) => <Name subscriber={row} withNote={view.search !== ''} />,
+    },
     { key: 'state', title: t`State`, cell: (row) => <StateBadges subscriber={row} /> },
     { key: 'service', title: t`Service`, onlyWide: true, cell: (row) => <bdi>{row.service_name ?? '–'}</bdi> },
     ...(seesAll
@@ -171,11 +170,19 @@ function SubscriberTable({ view, rows, onChange, onEdit }: SubscriberTableProps)
   return <Table label={t`Subscribers`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
 }
 
-function NameLink({ subscriber }: { subscriber: Subscriber }) {
+/** In a search, the note tells people apart, and shows why the row matches. */
+function Name({ subscriber: { id, username, note }, withNote }: { subscriber: Subscriber; withNote: boolean }) {
   return (
-    <Link className="font-medium break-all text-accent underline" to={`/subscribers/${String(subscriber.id)}`}>
-      <bdi>{subscriber.username}</bdi>
-    </Link>
+    <>
+      <Link className="font-medium break-all text-accent underline" to={`/subscribers/${String(id)}`}>
+        <bdi>{username}</bdi>
+      </Link>
+      {withNote && note !== '' ? (
+        <p className="line-clamp-3 max-w-sm text-sm wrap-anywhere text-muted">
+          <bdi>{typedText(note)}</bdi>
+        </p>
+      ) : null}
+    </>
   );
 }
 

@@ -3,14 +3,14 @@ import type { QuotaUse } from '@proxpanel/contracts/panel/records';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
-import { bytesText } from '../../../ui/format.ts';
+import { bytesText, dayText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { WhenItApplies } from '../when-it-applies.tsx';
 import { UsageChart, type DayOfUse } from './usage-chart.tsx';
 
 const columns = (): readonly Column<DayOfUse>[] => [
-  { key: 'day', title: t`Day`, cell: ({ day }) => day },
+  { key: 'day', title: t`Day`, cell: ({ day }) => dayText(day) },
   { key: 'download', title: t`Download`, alignEnd: true, cell: (day) => bytesText(day.download_bytes) },
   { key: 'upload', title: t`Upload`, alignEnd: true, cell: (day) => bytesText(day.upload_bytes) },
 ];
@@ -53,7 +53,7 @@ function QuotaFacts({ quota }: { quota: QuotaUse }) {
   return (
     <dl className="mb-4 grid grid-cols-2 gap-x-6 gap-y-3 md:grid-cols-4">
       <Fact label={t`Used today`}>{ofQuota(quota.today_bytes, quota.daily_quota_bytes)}</Fact>
-      <Fact label={t`Used since ${{ day: quota.began_on }}`}>
+      <Fact label={t`Used since ${{ day: dayText(quota.began_on) }}`}>
         {ofQuota(quota.period_bytes, quota.monthly_quota_bytes)}
       </Fact>
       <Fact label={t`Speed`}>{quota.is_slowed ? t`slow, because a quota is used up` : t`as sold`}</Fact>

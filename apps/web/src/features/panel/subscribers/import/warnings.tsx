@@ -31,10 +31,14 @@ export function Warnings({ report: { columns, counts, warnings = [] } }: { repor
   );
 }
 
-function countLines({ without_password: withoutPassword, expired = 0, inactive = 0, skipped }: ImportReport['counts']) {
+function countLines(counts: ImportReport['counts']) {
+  const { without_password: withoutPassword, without_service: withoutService = 0 } = counts;
+  const { expired = 0, inactive = 0, skipped } = counts;
   return [
     withoutPassword > 0 &&
       t`New subscribers without a password, who cannot connect: ${{ count: countText(withoutPassword) }}`,
+    withoutService > 0 &&
+      t`New or changed subscribers without a service, who get no speed limit, and never expire unless they have a date: ${{ count: countText(withoutService) }}`,
     expired > 0 && t`New or changed subscribers who have expired: ${{ count: countText(expired) }}`,
     inactive > 0 && t`New or changed subscribers who are not active: ${{ count: countText(inactive) }}`,
     skipped > 0 && t`Skipped subscribers exist with other values, and keep them.`,

@@ -1,0 +1,40 @@
+/** Keeps a list's filters and order in the page's address. So people can bookmark or send a list, and go back to it. */
+import { useSearchParams } from 'react-router';
+import type { z } from 'zod';
+import { useCursorPages, type CursorPages } from './pager.tsx';
+
+export type ViewChange<View> = { [Name in keyof View]?: View[Name] | undefined };
+
+export interface ListAddress<View> {
+  view: View;
+  change: (changed: ViewChange<View>) => void;
+  /** They return to the first page when the view changes. */
+  pages: CursorPages;
+}
+
+/** The schema of each parameter. */
+export type ViewShape<View> = { readonly [Name in keyof View]-?: z.ZodType<View[Name]> };
+
+/** An invalid parameter is ignored. The address has only what differs from `plain`. */
+export function useListAddress<View extends object>(shape: ViewShape<View>, plain: View): ListAddress<View> {
+  const [address, setAddress] = useSearchParams();
+  const view = { ...plain };
+  for (const name of Object.keys(shape) as (keyof View & string)[]) {
+    const text = address.get(name);
+    const value = text === null ? undefined : shape[name].safeParse(text).data;
+    if (value !== undefined) view[name] = value;
+  }
+  const change = (changed: ViewChange<View>): void => {
+    const withChanges = (now: URLSearchParams): URLSearchParams => {
+      const next = new URLSearchParams(now);
+      for (const [name, value] of Object.entries(changed as Record<string, string | number | boolean | undefined>)) {
+        if (value === undefined || value === '' || value === plain[name as keyof View]) next.delete(name);
+        else next.set(name, String(value));
+      }
+      return next;
+    };
+    // Replace the entry in the browser's history. So "Back" leaves the list, and does not undo the search letter by letter.
+    setAddress(withChanges, { replace: true });
+  };
+  return { view, change, pages: useCursorPages(JSON.stringify(view)) };
+}
