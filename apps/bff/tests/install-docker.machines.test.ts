@@ -358,6 +358,16 @@ test('a new subscriber signs in through RADIUS', async () => {
   expect(await signInByRadius(secondary)).toContain('Received Access-Accept');
 });
 
+test("the guide's command finds a refused sign-in, also after the log was rotated", async () => {
+  const inContainer = 'docker exec proxpanel-radius';
+  const spool = '/var/lib/proxpanel-radius/spool';
+  await follow(secondary, `${inContainer} truncate -s 20M ${spool}/rejects.log`);
+  await follow(secondary, `${inContainer} radtest Anna wrong 127.0.0.1 1 ${ROUTER_SECRET} 0 127.0.0.1 || true`);
+  await waitFor(() => follow(secondary, `${inContainer} ls ${spool}/rejects.1.log`), { describe: 'the rotation' });
+  const found = await follow(secondary, `{ ${blockNamed('find-rejects-docker')}} | tail -c 200`);
+  expect(found).toContain('unknown name: User-Name = "Anna"');
+});
+
 /** Returns the command that asks for this path and checks the certificate. */
 const curlAt = ({ host }: DockerHost, path: string) =>
   `curl -fsS --cacert https.crt https://${host.managementAddress}${path}`;

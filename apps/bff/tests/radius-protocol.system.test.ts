@@ -11,7 +11,7 @@ import { entryOf } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { isSpoolEmpty, sessionsOf } from './support/radius.ts';
+import { isSpoolEmpty, loggedRejects, sessionsOf } from './support/radius.ts';
 
 const secret = 'a-long-secret';
 const password = 'a-long-password';
@@ -23,6 +23,7 @@ let testbed: Testbed;
 let main: TestServer;
 let secondary: TestServer;
 let radius: RadiusServer;
+let secondaryRadius: RadiusServer;
 let toMain: RadiusClient;
 let toSecondary: RadiusClient;
 
@@ -36,7 +37,8 @@ beforeAll(async () => {
   }
   radius = await startRadius(main);
   toMain = new RadiusClient({ entries: [entryOf(radius)], secret });
-  toSecondary = new RadiusClient({ entries: [entryOf(await startRadius(secondary))], secret });
+  secondaryRadius = await startRadius(secondary);
+  toSecondary = new RadiusClient({ entries: [entryOf(secondaryRadius)], secret });
   return () => {
     toMain.close();
     toSecondary.close();
@@ -273,4 +275,10 @@ test('without its panel a copy accepts, and rejects only while it streams and ha
   await main.kill();
   await until('NOT EXISTS (SELECT FROM pg_stat_wal_receiver)');
   expect(await answers()).toEqual([ACCEPT, ACCEPT, 'silence']);
+  // Only the three Rejects are logged.
+  expect((await loggedRejects(secondaryRadius)).toSorted()).toEqual([
+    'inactive: User-Name = "renewed" from 127.0.0.1',
+    'unknown name: User-Name = "nobody" from 127.0.0.1',
+    'unknown name: User-Name = "nobody" from 127.0.0.1',
+  ]);
 });

@@ -102,6 +102,15 @@ test('a join needs no restart of FreeRADIUS; --no-radius lasts until --radius', 
   expect(await unitOf(second, 'MainPID')).toBe(started);
 });
 
+test("under Debian's unit, a refused sign-in is logged and a full log is rotated", async () => {
+  const spool = '/var/spool/proxpanel-radius';
+  await bash(second, `install -o freerad -m 600 /dev/null ${spool}/rejects.log; truncate -s 20M ${spool}/rejects.log`);
+  await bash(second, `radtest Anna wrong 127.0.0.1 1 ${SECRET} 0 127.0.0.1 || true`);
+  await waitFor(() => bash(second, `ls ${spool}/rejects.1.log`), { describe: 'the rotation' });
+  const found = await bash(second, `{ ${blockNamed('find-rejects')}} | tail -c 200`);
+  expect(found).toContain('unknown name: User-Name = "Anna"');
+});
+
 test('after a switchover, the old main delivers its accounting', async () => {
   await waitFor(() => bash(second, 'proxpanel-cluster status'), { describe: 'all to be well', deadlineMs: 120_000 });
   await bash(second, 'proxpanel-cluster promote --switchover --yes --confirm second');

@@ -1,5 +1,7 @@
 /** What a router sends to RADIUS, and what the panel shows of it. */
-import { readdir } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { RadiusServer } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -76,5 +78,14 @@ export async function isOnline(reader: PanelClient, username: string): Promise<b
 /** Returns whether no accounting packet waits to be written into main's database. */
 export async function isSpoolEmpty(radius: RadiusServer): Promise<boolean> {
   const entries = await readdir(radius.spoolDirectory, { recursive: true, withFileTypes: true });
-  return entries.every((entry) => entry.isDirectory() || entry.parentPath.endsWith('/heard'));
+  return entries.every(
+    (entry) => entry.isDirectory() || entry.parentPath.endsWith('/heard') || entry.name.startsWith('rejects.'),
+  );
+}
+
+/** Returns the lines of the present reject log, without their times. */
+export async function loggedRejects({ spoolDirectory }: RadiusServer): Promise<string[]> {
+  const path = join(spoolDirectory, 'rejects.log');
+  const lines = existsSync(path) ? (await readFile(path, 'utf8')).split('\n').slice(0, -1) : [];
+  return lines.map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /, '').trimEnd());
 }

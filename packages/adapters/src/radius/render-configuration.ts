@@ -29,9 +29,17 @@ const UTF8 = '^([2-6].|7[^f]|(c[^01]|d.|e0[ab].|ed[89].|e[^0d]T|f0[9ab].T|f[1-3]
 );
 
 /** Variables of the configuration. FreeRADIUS never sends attributes with such numbers. */
-const DICTIONARY = 'ATTRIBUTE ProxPanel-May-Reject 3900 integer\nATTRIBUTE ProxPanel-Queries 3901 string\n';
+const DICTIONARY = `ATTRIBUTE ProxPanel-May-Reject 3900 integer
+ATTRIBUTE ProxPanel-Queries 3901 string
+ATTRIBUTE ProxPanel-Reject-Reason 3902 string
+ATTRIBUTE ProxPanel-Expired-At 3903 string
+`;
 
-const LISTS: Readonly<Record<string, readonly string[]>> = { spool: spoolNames, text_attribute: TEXT_ATTRIBUTES };
+const LISTS: Readonly<Record<string, readonly string[]>> = {
+  spool: spoolNames,
+  text_attribute: TEXT_ATTRIBUTES,
+  logged_attribute: ['User-Name', 'NAS-Identifier', 'Calling-Station-Id'],
+};
 
 const HEADING = '# Written by `proxpanel-cluster radius`. Updates keep your edits: docs/radius-setup.md.\n';
 

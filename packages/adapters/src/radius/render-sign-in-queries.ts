@@ -10,16 +10,21 @@ const IS_CURRENT = `
        ELSE current_setting('transaction_read_only') = 'off' END`;
 
 /** A prepared statement fails for good if a migration changes the types of its result. */
-const COLUMNS = `0, '', attribute::text, value::text, op::text`;
+const columns = (attribute: string): string => `0, '', (${attribute})::text, value::text, op::text`;
+
+/** Marks a past expiry for the reject log. FreeRADIUS cannot compare it itself, because its dates end in 2106. */
+const CHECK_ATTRIBUTE = `
+  CASE WHEN attribute <> 'Expiration' THEN attribute
+       WHEN value::bigint <= extract(epoch FROM now()) THEN 'ProxPanel-Expired-At' ELSE attribute END`;
 
 /** One statement reads both, so that the state is the one in which the subscriber was looked up. */
 const CHECK = `
-  SELECT ${COLUMNS} FROM radcheck WHERE username = $1
+  SELECT ${columns(CHECK_ATTRIBUTE)} FROM radcheck WHERE username = $1
   UNION ALL SELECT 0, '', 'ProxPanel-May-Reject', '1', ':=' WHERE ${IS_CURRENT}`;
 
 /** The subscriber's own value comes before the service's. `radgroupcheck` is always empty. */
 const REPLY = `
-  SELECT ${COLUMNS} FROM (
+  SELECT ${columns('attribute')} FROM (
     SELECT DISTINCT ON (attribute) * FROM (
       SELECT 0 AS rank, id, attribute, value, op FROM radreply WHERE username = $1
       UNION ALL

@@ -1,0 +1,43 @@
+/** FreeRADIUS' configuration is updated from the last release, and goes back to it, as the package's script does it. */
+import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { builtBffPath } from '@proxpanel/testbed/bff-process';
+import { RadiusServer, startRadius } from '@proxpanel/testbed/radius-server';
+import { createTestbed } from '@proxpanel/testbed/testbed';
+import { loggedRejects } from '../support/radius.ts';
+import { buildRelease, mainPathIn, releases } from './releases.ts';
+
+const secret = 'secret-of-the-router';
+
+test('an update and a downgrade keep RADIUS running, and keep a hand edit', { timeout: 900_000 }, async () => {
+  const released = mainPathIn(await buildRelease(releases.at(-1) ?? ''));
+  let build = released;
+  class InstalledRadius extends RadiusServer {
+    protected override buildPath = (): string => build;
+  }
+  await using testbed = await createTestbed({ timers: 'long' });
+  const server = await testbed.addServer('main');
+  const panel = await server.panel().signIn();
+  await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
+  await panel.expectOk(panel.post('/api/subscribers', { username: 'anna', password: 'right' }));
+  const radius = await startRadius(server, InstalledRadius);
+  const read = (name: string): Promise<string> => readFile(join(radius.directory, name), 'utf8');
+  const readAll = async (): Promise<string[]> => Promise.all((await readdir(radius.directory)).map(read));
+  const edited = (await read('servers.conf')).replace('Interval = 300', 'Interval = 600');
+  await writeFile(join(radius.directory, 'servers.conf'), edited);
+  const before = await readAll();
+  const install = async (path: string): Promise<void> => {
+    build = path;
+    expect(await radius.runBare(['--refresh'])).toMatchObject({ exitCode: 0, stderr: '' });
+    await radius.restart();
+    expect((await radius.radtest({ username: 'anna', password: 'right' }, secret)).accepted).toBe(true);
+    expect((await radius.radtest({ username: 'anna', password: 'wrong' }, secret)).output).toContain('Access-Reject');
+    expect(await read('servers.conf')).toContain('Interval = 600');
+  };
+
+  await install(builtBffPath);
+  expect(await loggedRejects(radius)).toHaveLength(1);
+  await install(released);
+  expect(await readAll()).toEqual(before);
+});
