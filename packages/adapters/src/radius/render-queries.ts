@@ -15,6 +15,8 @@ const routerText = (attribute: TextAttribute): string =>
   `convert_from(decode('%{base64:&${attribute}}', 'base64'), 'UTF8')`;
 const optionalText = (attribute: TextAttribute): string => `nullif(${routerText(attribute)}, '')`;
 const address = (attribute: string) => `nullif('%{${attribute}}', '')::inet`;
+/** The address from which the record came. null in the spool of an earlier release. */
+const SOURCE = address('FreeRADIUS-Client-Shortname');
 
 type Kind = 'start' | 'interim-update' | 'stop';
 
@@ -22,7 +24,7 @@ type Kind = 'start' | 'interim-update' | 'stop';
 function columnsOf(kind: Kind): Record<string, string> {
   return {
     // The first parameter: see `prepareQuery`.
-    source_address: address('FreeRADIUS-Client-Shortname'),
+    source_address: SOURCE,
     acctsessionid: routerText('Acct-Session-Id'),
     acctuniqueid: `'%{Acct-Unique-Session-Id}'`,
     username: routerText('User-Name'),
@@ -116,11 +118,40 @@ function recordQuery(kind: Kind): string {
   return `EXECUTE store_record (${Object.values(columnsOf(kind)).join(', ')})`;
 }
 
-/** A router has restarted, or reports its shutdown. A trigger ends its sessions. */
-const routerQuery = [
-  `INSERT INTO nasreload (nasipaddress, reloadtime) VALUES (${ROUTER}, to_timestamp(${WHEN}))`,
-  'ON CONFLICT (nasipaddress) DO UPDATE SET reloadtime = greatest(nasreload.reloadtime, excluded.reloadtime)',
-].join(' ');
+const entryOf = (source: string): string =>
+  `(SELECT id FROM nas WHERE nasname::inet >>= ${source} ORDER BY masklen(nasname::inet) DESC LIMIT 1)`;
+
+/**
+ * Selects the open sessions that have the sender's NAS-IP-Address, but came from another router in the panel. If either source
+ * is unknown, a session counts as the sender's. An older main has no `source_address`: the name then means the outer null.
+ * `OFFSET 0` makes PostgreSQL look a router up once for each source, not for each session.
+ */
+const OTHER_ROUTERS_SESSIONS = `
+  SELECT unnest(ids) FROM (SELECT NULL::inet AS source_address) AS missing, LATERAL (
+    SELECT source_address AS source, array_agg(radacctid) AS ids FROM radacct
+     WHERE acctstoptime IS NULL AND nasipaddress = ${ROUTER} GROUP BY 1 OFFSET 0) AS sources
+   WHERE ${SOURCE} IS NOT NULL AND ${entryOf('source')} <> coalesce(${entryOf(SOURCE)}, 0)`;
+
+/**
+ * A router has restarted, or reports its shutdown. A row in `nasreload` ends all sessions with its address, also those that arrive
+ * late. So if another router shares the address, the statement closes the sender's sessions itself.
+ *
+ * The INSERT comes first even then, because it takes the locks in the order of `radius-lost-stops.ts`. The UPDATE leaves
+ * `acctupdatetime` alone, or `panel_check_record` would take it for a record.
+ */
+const routerQuery = `
+  WITH noted AS (
+    INSERT INTO nasreload (nasipaddress, reloadtime)
+    SELECT ${ROUTER}::inet, to_timestamp(${WHEN}) WHERE NOT EXISTS (${OTHER_ROUTERS_SESSIONS})
+    ON CONFLICT (nasipaddress) DO UPDATE SET reloadtime = greatest(nasreload.reloadtime, excluded.reloadtime) RETURNING 1),
+  closed AS (
+    UPDATE radacct SET acctstoptime = to_timestamp(${WHEN}), acctterminatecause = 'NAS-Reboot'
+     WHERE NOT EXISTS (SELECT FROM noted) AND radacctid IN (
+       SELECT radacctid FROM radacct WHERE acctstoptime IS NULL AND nasipaddress = ${ROUTER} EXCEPT ${OTHER_ROUTERS_SESSIONS})
+       AND acctstoptime IS NULL AND acctstarttime <= to_timestamp(${WHEN}))
+  SELECT 1`
+  .replaceAll(/\s+/g, ' ')
+  .trim();
 
 /**
  * FreeRADIUS does not tell why a statement has failed. So the first of these queries runs it again, and notes the request's
