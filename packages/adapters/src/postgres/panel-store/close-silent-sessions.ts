@@ -13,30 +13,39 @@ const HEARD_AT = 'coalesce(received_at, greatest(acctupdatetime, interval_change
 
 /**
  * A session that has sent interims is measured by its own interval. One that has not is measured by its router's, but only if it
- * was asked for the present interval, and the router sent interims for sessions of its kind when it began.
+ * was asked for the present interval, and the router sent interims for sessions of its kind when it began. Routers that report
+ * the same address are told apart by their entries in the panel. Entry 0 stands for all of them, for a session whose entry is unknown.
  *
  * Locked rows are left for the next call, so this never waits for accounting and cannot deadlock with it.
  */
 const CLOSE_SQL = `
   WITH quiet AS MATERIALIZED (
-    SELECT radacctid, nasipaddress, coalesce(nasporttype, '') AS kind, acctstarttime, received_at,
+    SELECT radacctid, nasipaddress, source_address, coalesce(nasporttype, '') AS kind, acctstarttime, received_at,
            ${HEARD_AT} AS heard_at,
            least(received_at, acctstarttime) > interval_changed_at AS was_asked,
            CASE WHEN acctinterval >= $2 THEN acctinterval WHEN acctsessiontime >= $2 THEN least(acctsessiontime, 86400) END AS own_seconds
       FROM radacct, (SELECT * FROM radius_settings LIMIT 1) AS settings
      WHERE acctstoptime IS NULL
        AND ${HEARD_AT} < $1::timestamptz - make_interval(secs => $3::float8 * interim_interval_seconds)),
-  routers AS MATERIALIZED (
-    SELECT nasipaddress, coalesce(nasporttype, '') AS kind, percentile_disc(0.5) WITHIN GROUP (ORDER BY acctinterval) AS seconds,
-           min(acctstarttime) AS since, max(acctupdatetime) AS until
+  reporting AS MATERIALIZED (
+    SELECT nasipaddress, source_address, coalesce(nasporttype, '') AS kind, acctinterval, acctstarttime, acctupdatetime
       FROM radacct
      WHERE (acctstoptime IS NULL OR acctstarttime > now() - interval '24 hours') AND acctinterval >= $2
-       AND EXISTS (SELECT FROM quiet WHERE own_seconds IS NULL AND was_asked)
-     GROUP BY 1, 2),
+       AND EXISTS (SELECT FROM quiet WHERE own_seconds IS NULL AND was_asked)),
+  entries AS MATERIALIZED (
+    SELECT source_address,
+           (SELECT id FROM nas_devices WHERE address::inet >>= source_address ORDER BY masklen(address::inet) DESC LIMIT 1) AS entry
+      FROM (SELECT source_address FROM reporting UNION SELECT source_address FROM quiet) AS sources),
+  routers AS MATERIALIZED (
+    SELECT nasipaddress, kind, CASE grouping(entry) WHEN 0 THEN entry ELSE 0 END AS entry,
+           percentile_disc(0.5) WITHIN GROUP (ORDER BY acctinterval) AS seconds, min(acctstarttime) AS since, max(acctupdatetime) AS until
+      FROM reporting LEFT JOIN entries USING (source_address)
+     GROUP BY nasipaddress, kind, ROLLUP (entries.entry)),
   measured AS (
     SELECT quiet.*, coalesce(own_seconds, CASE WHEN was_asked AND acctstarttime
              BETWEEN since - make_interval(secs => seconds) AND until + make_interval(secs => seconds) THEN seconds END) AS seconds
-      FROM quiet LEFT JOIN routers USING (nasipaddress, kind)),
+      FROM quiet LEFT JOIN entries USING (source_address)
+      LEFT JOIN routers ON (routers.nasipaddress, routers.kind, routers.entry) = (quiet.nasipaddress, quiet.kind, coalesce(entries.entry, 0))),
   silent AS MATERIALIZED (
     SELECT radacctid, panel_subscriber_of(radacct) AS subscriber_id FROM radacct JOIN measured USING (radacctid)
      WHERE heard_at < $1::timestamptz - make_interval(secs => $3::float8 * seconds)
