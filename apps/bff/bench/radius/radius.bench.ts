@@ -5,9 +5,10 @@ import { measureDisconnects } from './disconnects.ts';
 import { makeProvider } from './provider.ts';
 import { measureRoleChanges } from './role-changes.ts';
 import { measureRuleHour } from './rule-hour.ts';
+import { measureSignIns } from './sign-ins.ts';
 import { measureStorm } from './storm.ts';
 
-const PARTS = ['sync', 'async', 'disconnect', 'rule', 'storm'];
+const PARTS = ['sign-in', 'sync', 'async', 'disconnect', 'rule', 'storm'];
 const program = new Command('bench:radius');
 const count = (text: string): number =>
   /^\d+$/.test(text) ? Number(text) : program.error(`"${text}" is no whole number`);
@@ -23,6 +24,7 @@ const options = program
 // The benchmark repairs the old main itself, as an admin does.
 await using cluster = await makeCluster({ control: true, databaseMb: 0, environment: { AUTO_REJOIN: 'off' } });
 const provider = await makeProvider(cluster, options.subscribers);
+if (options.only.includes('sign-in')) await measureSignIns(provider);
 for (const durability of ['sync', 'async'] as const)
   if (options.only.includes(durability)) await measureRoleChanges(provider, { ...options, durability });
 if (options.only.includes('disconnect')) await measureDisconnects(provider, options.kills);
