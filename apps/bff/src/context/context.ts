@@ -318,8 +318,8 @@ function connectTasks(
 ): Pick<ServerParts, 'watchDatabase' | 'prepare' | 'retention' | 'panel'> {
   const { panelEncryptionKey } = environment;
   const radius = panelEncryptionKey === null ? null : radiusLogin(panelEncryptionKey);
-  const prepare: ServerParts['prepare'] = async (mayBlockWrites) => {
-    const outcome = await prepareDatabase({ connections, nodeFile, log, radius, mayBlockWrites });
+  const prepare: ServerParts['prepare'] = async (allowSlowMigration) => {
+    const outcome = await prepareDatabase({ connections, nodeFile, log, radius, allowSlowMigration });
     if (outcome === 'in_recovery') return 'done';
     const { adminPassword, stateDir } = environment;
     const show = (username: string, password: string) =>

@@ -12,7 +12,7 @@ import { createTicker, type Service, type Task, type TickerService } from './ser
 export interface ServerParts {
   readonly watchDatabase: Service['run'];
   /** Creates tables, roles and the first admin. */
-  readonly prepare: (mayBlockWrites: () => boolean) => Promise<'done' | 'postponed'>;
+  readonly prepare: (allowSlowMigration: () => AbortSignal | null) => Promise<'done' | 'postponed'>;
   readonly radius: RadiusPort;
   readonly readiness: ReadinessPort;
   readonly notifications: NotificationPorts;

@@ -9,15 +9,18 @@ import type { ServerParts } from './loop.ts';
 import type { Task } from './service.ts';
 
 const PREPARED_MS = 60_000;
+/** Each attempt at a slow migration blocks writes, and the panel works without its indexes. */
+const RETRY_SLOW_MS = 600_000;
 
 /** Calls `prepare` each time the database has become writable. Repeats the call until it succeeds. */
 export function createPrepareTask(
-  parts: Pick<Ports, 'database' | 'nodeFile' | 'log'> & { readonly roles: Pick<RoleState, 'view'> },
+  parts: Pick<Ports, 'clock' | 'database' | 'nodeFile' | 'log'> & {
+    readonly roles: Pick<RoleState, 'view' | 'onChange'>;
+  },
   prepare: ServerParts['prepare'],
 ): Task {
-  // A promotion writes before it opens the gate, for example to skip invoice numbers. No index may keep it from that.
-  const mayBlockWrites = (): boolean => parts.roles.view().gateShutBy === null;
   let prepared = false;
+  let retryAtMs = Infinity;
   let wakeLoop: (() => void) | undefined;
   const forget = (): void => {
     if (prepared) wakeLoop?.();
@@ -35,18 +38,48 @@ export function createPrepareTask(
   });
   return {
     pauseMs: (intervalMs) => (prepared ? PREPARED_MS : intervalMs),
-    tick: async () => {
-      if (prepared || parts.database.view().state !== 'writable') return;
+    tick: async (signal) => {
+      if (prepared && parts.clock.steadyMs() < retryAtMs) return;
+      if (parts.database.view().state !== 'writable') return;
+      [prepared, retryAtMs] = [false, Infinity];
+      const slow = watchGate(parts.roles, signal);
       try {
-        prepared = (await prepare(mayBlockWrites)) === 'done';
+        prepared = (await prepare(slow.allow)) === 'done';
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
         parts.log.warn({ code: error.code, reason: error.message }, 'the database could not be prepared yet');
+        if (!slow.wasAllowed() || parts.database.view().state !== 'writable') return;
+        // The rest was prepared before it. A lock that could not be had has cost little, and is tried at the next tick.
+        prepared = true;
+        retryAtMs = error.code === 'BUSY' ? 0 : parts.clock.steadyMs() + RETRY_SLOW_MS;
+      } finally {
+        slow.stop();
       }
     },
     run(ticks, wake) {
       wakeLoop = wake;
       return ticks();
     },
+  };
+}
+
+/**
+ * Allows a slow migration only while the gate is open. A promotion writes before it opens the gate, for example to skip invoice
+ * numbers, and a switchover waits for open transactions.
+ */
+function watchGate(roles: Pick<RoleState, 'view' | 'onChange'>, signal: AbortSignal) {
+  const shut = new AbortController();
+  const isOpen = (): boolean => roles.view().gateShutBy === null;
+  let wasAllowed = false;
+  return {
+    allow: (): AbortSignal | null => {
+      if (!isOpen() || signal.aborted || shut.signal.aborted) return null;
+      wasAllowed = true;
+      return AbortSignal.any([signal, shut.signal]);
+    },
+    wasAllowed: (): boolean => wasAllowed,
+    stop: roles.onChange(() => {
+      if (!isOpen()) shut.abort();
+    }),
   };
 }

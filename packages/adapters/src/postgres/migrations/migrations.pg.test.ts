@@ -1,6 +1,7 @@
 import { Migrator } from 'kysely/migration';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
 import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { createResellerStore } from '../panel-store/users.ts';
 import { differencesForOlderPanel, readSchema } from '../testing/schema-differences.ts';
@@ -106,17 +107,21 @@ test('a migration lets a running record end, and waits for no reader of the subs
   );
 });
 
-test('indexes are built after the locks of earlier migrations have ended, and block no sign-in', async () => {
+const LARGE_TABLES = `
+  INSERT INTO subscribers (username, note) SELECT n, repeat('x', 500) FROM generate_series(1, 2500) AS n;
+  INSERT INTO invoices (subscriber_name, amount_minor) SELECT note, 1 FROM subscribers;
+  INSERT INTO audit_log (actor, action, entity, entity_id, changes) SELECT 'a', note, 'b', 'c', '{}' FROM subscribers`;
+
+test('large tables are indexed without a lock that blocks a sign-in or the table of accounting', async () => {
   await using old = await startPostgres();
   await using connections = connect(old);
   await migrateTo(connections, '0014_added_rows');
-  // Each CREATE INDEX notes the locks that would block a reader of an existing table.
-  await old.query(`
+  await old.query(`${LARGE_TABLES};
     CREATE TABLE held (built text, locked text[]);
     CREATE FUNCTION note_locks() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN
       INSERT INTO held SELECT object_identity, ARRAY(
         SELECT relname FROM pg_locks JOIN pg_class ON oid = relation
-         WHERE pid = pg_backend_pid() AND mode = 'AccessExclusiveLock' AND relkind <> 'i')
+         WHERE pid = pg_backend_pid() AND (mode = 'AccessExclusiveLock' AND relkind <> 'i' OR relname = 'radacct'))
         FROM pg_event_trigger_ddl_commands();
     END $$;
     CREATE EVENT TRIGGER note_locks ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION note_locks()`);
@@ -125,14 +130,34 @@ test('indexes are built after the locks of earlier migrations have ended, and bl
   expect(held).toEqual(Array.from({ length: 9 }, () => ({ locked: [] })));
 });
 
-test('the panel has its rights while the indexes are postponed', async () => {
+test('a command leaves slow migrations to the panel, which has its rights meanwhile', async () => {
   await using old = await startPostgres();
   await using connections = connect(old);
+  await migrateTo(connections, '0014_added_rows');
+  await old.query(LARGE_TABLES);
   const options = { connections, nodeFile: connections.nodeFile, log: recordingLog(), radius: null };
-  expect(await prepareDatabase({ ...options, mayBlockWrites: () => false })).toBe('postponed');
+  expect(await prepareDatabase(options)).toBe('postponed');
   expect(await old.query('SELECT max(name) FROM kysely_migration')).toEqual([{ max: '0030_invoice_service' }]);
   expect(await createResellerStore(connections.panel).list()).toEqual([]);
-  expect(await prepareDatabase(options)).toBe('prepared');
+  expect(await prepareDatabase({ ...options, allowSlowMigration: () => new AbortController().signal })).toBe(
+    'prepared',
+  );
+});
+
+test('an aborted slow migration ends in PostgreSQL too', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  await migrateTo(connections, '0030_invoice_service');
+  await old.query(`${LARGE_TABLES};
+    CREATE FUNCTION linger() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(250); END $$;
+    CREATE EVENT TRIGGER linger ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION linger()`);
+  const countBuilds = async () => (await old.query("SELECT FROM pg_stat_activity WHERE wait_event = 'PgSleep'")).length;
+  const stopping = new AbortController();
+  const migrated = migrate(connections, recordingLog(), () => Promise.resolve(stopping.signal));
+  await waitFor(countBuilds, { describe: 'the build' });
+  stopping.abort();
+  expect(await migrated).toBe('postponed');
+  expect(await countBuilds()).toBe(0);
 });
 
 test('texts that are too long for an index do not stop the migration', async () => {

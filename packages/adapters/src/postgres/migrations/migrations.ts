@@ -4,6 +4,7 @@
  * on the panel's tables.
  */
 import { Migrator, type Migration } from 'kysely/migration';
+import { errorFields } from '@proxpanel/contracts/defect';
 import { nodeStatusSchema, roleSchema, severitySchema } from '@proxpanel/contracts/roles';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { Connections } from '../connections/connection.ts';
@@ -35,8 +36,16 @@ import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
 const MIGRATION_TIMEOUT_MS = 300_000;
-/** Each takes seconds, and begins a new transaction. Otherwise it would prolong earlier migrations' locks, which block sign-ins. */
-const SLOW_MIGRATIONS = ['0031_note_index', '0032_invoice_indexes', '0033_audit_indexes'];
+/**
+ * The migrations that index a table, and that table. If it is large, the migration is slow: it blocks writes for seconds. It then
+ * gets a transaction of its own, because the locks of the others would block sign-ins and accounting for as long.
+ */
+const INDEXED_TABLES: Readonly<Record<string, string>> = {
+  '0031_note_index': 'subscribers',
+  '0032_invoice_indexes': 'invoices',
+  '0033_audit_indexes': 'audit_log',
+};
+const LARGE_TABLE_BYTES = 1_000_000;
 /**
  * RADIUS queues behind a migration that waits for a lock, for example during a backup. So the migration gives up, and is tried again.
  * Autovacuum yields its lock after one second.
@@ -45,16 +54,18 @@ const LIMIT_LOCK_WAIT = "SET LOCAL lock_timeout = '1500ms'";
 
 type MigrationOutcome = 'migrated' | 'postponed' | 'in_recovery';
 
+/** Called before each slow migration. Returns a signal that ends it, or null to postpone it and all later ones. */
+type BeforeSlow = () => Promise<AbortSignal | null>;
+
 /**
  * Brings the tables up to date. Does nothing in recovery; may be repeated and run by two processes at once.
  *
- * @param beforeSlow is called before each slow migration that is due. If it returns false, the rest is postponed.
  * @throws Fault DATABASE_DOWN, or INTERNAL with what PostgreSQL said.
  */
 export async function migrate(
   connections: Connections,
   log: LogPort,
-  beforeSlow: () => Promise<boolean> = () => Promise.resolve(true),
+  beforeSlow: BeforeSlow = () => Promise.resolve(new AbortController().signal),
 ): Promise<MigrationOutcome> {
   const pool = createDatabasePool({
     applicationName: 'proxpanel-cluster',
@@ -69,10 +80,13 @@ export async function migrate(
   try {
     const [row] = await pool.query<{ in_recovery: boolean }>('SELECT pg_is_in_recovery() AS in_recovery');
     if (row?.in_recovery === true) return 'in_recovery';
-    for (let end = await nextSlowMigration(pool, ''); ; end = await nextSlowMigration(pool, end)) {
-      if (!(await migrateBefore(pool, end))) return 'in_recovery';
-      if (end === null) return 'migrated';
-      if (!(await beforeSlow())) return 'postponed';
+    for (;;) {
+      const slow = await nextSlowMigration(pool);
+      const quick = Object.entries(lockingAccountingFirst()).filter(([name]) => slow === undefined || name < slow[0]);
+      if (!(await runTogether(pool, quick))) return 'in_recovery';
+      if (slow === undefined) return 'migrated';
+      const signal = await beforeSlow();
+      if (signal === null || !(await runUntilAborted(pool, connections.cluster, slow, signal))) return 'postponed';
     }
   } finally {
     await pool.close();
@@ -84,19 +98,63 @@ async function readDone(pool: DatabasePool): Promise<string[]> {
   return (await pool.query<{ name: string }>('SELECT name FROM kysely_migration')).map(({ name }) => name);
 }
 
-async function nextSlowMigration(pool: DatabasePool, after: string): Promise<string | null> {
+type NamedMigration = [name: string, migration: Migration];
+
+async function nextSlowMigration(pool: DatabasePool): Promise<NamedMigration | undefined> {
   const done = await readDone(pool);
-  return SLOW_MIGRATIONS.find((name) => name > after && !done.includes(name)) ?? null;
+  const large = await pool.query<{ name: string }>(
+    'SELECT name FROM unnest($1::text[]) AS name WHERE pg_relation_size(to_regclass(name)) > $2',
+    [Object.values(INDEXED_TABLES), LARGE_TABLE_BYTES],
+  );
+  return Object.entries(migrations).find(
+    ([name]) => !done.includes(name) && large.some((table) => table.name === INDEXED_TABLES[name]),
+  );
 }
 
-/** Runs the migrations before `end` (null: all) in one transaction. Returns false if PostgreSQL has gone into recovery. */
-async function migrateBefore(pool: DatabasePool, end: string | null): Promise<boolean> {
-  const provider = { getMigrations: () => migrationsBefore(pool, end) };
-  const { error, results } = await pool.guard(() => new Migrator({ db: pool.db, provider }).migrateToLatest());
+/**
+ * Runs those that are pending, in one transaction. Returns false if PostgreSQL has gone into recovery.
+ *
+ * The database may have a newer panel's migrations: two servers are updated one after the other, so a main may be older than its
+ * tables. A migration only adds, so this panel can work with them.
+ */
+async function runTogether(pool: DatabasePool, wanted: readonly NamedMigration[]): Promise<boolean> {
+  const getMigrations = async (): Promise<Record<string, Migration>> => {
+    const done = (await readDone(pool)).map((name): NamedMigration => [name, { up: () => Promise.resolve() }]);
+    return Object.fromEntries([...done, ...wanted]);
+  };
+  const migrator = new Migrator({ db: pool.db, provider: { getMigrations } });
+  const { error, results } = await pool.guard(() => migrator.migrateToLatest());
   if (sqlState(error) === '25006') return false;
   if (error !== undefined) await pool.guard(() => Promise.reject(error as Error));
   for (const result of results ?? []) pool.log.info({ migration: result.migrationName }, 'the database was migrated');
   return true;
+}
+
+/** Returns false if it has not been run. A panel that stops must not wait for it, because nobody renews main's lease meanwhile. */
+async function runUntilAborted(
+  pool: DatabasePool,
+  other: DatabasePool,
+  [name, migration]: NamedMigration,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const terminate = (): void => {
+    other
+      .query('SELECT pg_terminate_backend(pid) FROM unnest($1::integer[]) AS pid', [pool.processIds()])
+      .catch((error: unknown) => pool.log.warn(errorFields(error), 'a running migration could not be ended'));
+  };
+  const up: Migration['up'] = (db) => {
+    signal.throwIfAborted();
+    return migration.up(db);
+  };
+  signal.addEventListener('abort', terminate);
+  try {
+    return await runTogether(pool, [[name, { up }]]);
+  } catch (error) {
+    if (signal.aborted) return false;
+    throw error;
+  } finally {
+    signal.removeEventListener('abort', terminate);
+  }
 }
 
 /**
@@ -115,17 +173,6 @@ function lockingAccountingFirst(): Record<string, Migration> {
     },
   });
   return Object.fromEntries(Object.entries(migrations).map(([name, migration]) => [name, locking(migration)]));
-}
-
-/**
- * Returns our migrations before `end` (null: all), and those that the database has run already. These may be a newer panel's: two
- * servers are updated one after the other, so a main may be older than its tables. A migration only adds, so it can work with them.
- */
-async function migrationsBefore(pool: DatabasePool, end: string | null): Promise<Record<string, Migration>> {
-  return Object.fromEntries([
-    ...(await readDone(pool)).map((name): [string, Migration] => [name, { up: () => Promise.resolve() }]),
-    ...Object.entries(lockingAccountingFirst()).filter(([name]) => end === null || name < end),
-  ]);
 }
 
 const words = (values: readonly string[]): string => values.map((value) => `'${value}'`).join(', ');

@@ -66,8 +66,11 @@ interface PreparationOptions {
   readonly log: LogPort;
   /** The login for FreeRADIUS. null: there is no PANEL_ENCRYPTION_KEY, so the role for FreeRADIUS is not created. */
   readonly radius: Login | null;
-  /** While it returns false, the migrations that block writes for seconds are postponed. Missing: they run at once. */
-  readonly mayBlockWrites?: () => boolean;
+  /**
+   * Asked before each migration that blocks writes for seconds. Returns a signal that ends it, or null to postpone it. Missing: such
+   * migrations are left to the panel.
+   */
+  readonly allowSlowMigration?: () => AbortSignal | null;
 }
 
 /**
@@ -77,11 +80,11 @@ interface PreparationOptions {
  * @throws Fault DATABASE_DOWN, INTERNAL.
  */
 export async function prepareDatabase(options: PreparationOptions): Promise<'prepared' | 'postponed' | 'in_recovery'> {
-  const { connections, log, mayBlockWrites } = options;
+  const { connections, log, allowSlowMigration } = options;
   // The panel must not wait for an index before it may use the tables of the earlier migrations.
-  const beforeSlow = async (): Promise<boolean> => {
+  const beforeSlow = async (): Promise<AbortSignal | null> => {
     await prepareRoles(options);
-    return mayBlockWrites?.() ?? true;
+    return allowSlowMigration?.() ?? null;
   };
   // The migration has a pool of its own. The guard notes the damage that it meets.
   const outcome = await connections.cluster.guard(() => migrate(connections, log, beforeSlow));
