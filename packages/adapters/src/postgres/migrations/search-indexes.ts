@@ -13,7 +13,7 @@ const USUAL = utf8('01234567890123456789هييك');
 /** Accents, vowel signs, the tatweel, dashes and direction marks. */
 const MARKS = String.raw`'[\u0300-\u036f\u061c\u0640\u064b-\u065f\u200b-\u2015\u202a-\u202e\u2066-\u2069]'`;
 /** They stand between the groups of a phone number, and the parts of a name. */
-export const SEPARATORS = ' -./()+';
+const SEPARATORS = ' -./()+';
 
 /**
  * A text as the search compares it: without case, accents and separators. `normalize` needs UTF-8. In a database with one byte

@@ -34,7 +34,9 @@ export function spellingsOf(record: AuditedRecord): AuditedRecord[] {
   return table === undefined ? [record] : [record, { entity: LOST_ROW, entity_id: `${table} ${record.entity_id}` }];
 }
 
-function ownNameOf({ changes }: Entry): string | undefined {
+function ownNameOf({ entity_id: id, changes }: Entry): string | undefined {
+  // This entry has the account's name in place of its id, and a name may be a number.
+  if (changes['sessions'] === 'one ended') return id;
   const names = [changes['username'] ?? changes['name'] ?? changes['subscriber_name']].flat();
   return names.findLast((name) => typeof name === 'string');
 }
@@ -91,6 +93,7 @@ export async function recordsNamed(db: Db, name: string): Promise<AuditedRecord[
   const key = sql`lower(${name})`;
   const { rows } = await sql<AuditedRecord>`
     ${unionOf((entity, named) => sql`SELECT ${entity}::text AS entity, id::text AS entity_id FROM ${named} WHERE key = ${key}`)}
+    UNION ALL SELECT 'invoice', id::text FROM invoices WHERE subscriber_id IN (SELECT id FROM subscribers WHERE name_key = ${key})
     UNION ALL SELECT 'user', username FROM users WHERE lower(username) = ${key}
     UNION ALL SELECT entity, entity_id FROM audit_log WHERE ${sql.raw(AUDIT_NAME)} = ${key} AND action <> ${GIVE_UP}`.execute(
     db,

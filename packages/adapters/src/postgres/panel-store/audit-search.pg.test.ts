@@ -76,3 +76,15 @@ test.each([
 test('the actors include former staff, and accounts without an entry', async () => {
   expect(await records.listAuditActors()).toEqual(['ann', 'ben', 'rob']);
 });
+
+test('an ended session names its account, even if that name is a number', async () => {
+  await database.server.query(
+    `INSERT INTO audit_log (actor, action, entity, entity_id, changes) VALUES ('ann', 'change', 'user', '1', '{"sessions": "one ended"}')`,
+  );
+  expect((await list({ limit: 1 })).rows).toMatchObject([{ entity_name: '1' }]);
+});
+
+test("a subscriber's new name finds the invoices made under the old one", async () => {
+  await database.server.query("UPDATE subscribers SET username = 'c2000'");
+  expect((await list({ name: 'c2000', entity: 'invoice' })).rows.map(({ id }) => id)).toEqual([11, 5, 4]);
+});

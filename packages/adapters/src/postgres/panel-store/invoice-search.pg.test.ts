@@ -78,6 +78,17 @@ test('pages of invoices with one time neither repeat nor skip any', async () => 
   expect([ids.length, new Set(ids).size]).toEqual([10_500, 10_500]);
 });
 
+test('a search that many subscribers match finds their invoices, however old', async () => {
+  await database.server.query(`
+    INSERT INTO subscribers (username) SELECT 'x.early' || n FROM generate_series(1, 1001) AS n;
+    INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor, issued_at)
+    SELECT id, username, 1, '2019-01-01Z' FROM subscribers WHERE username = 'x.early7'`);
+  expect((await list({ search: 'early' })).rows).toMatchObject([{ subscriber_name: 'x.early7' }]);
+  const first = await list({ search: '@isp', limit: 2 });
+  const second = await list({ search: '@isp', limit: 2, cursor: first.next });
+  expect([...first.rows, ...second.rows]).toEqual((await list({ to: '2020-12-31', limit: 4 })).rows);
+});
+
 test('a cursor of another order, or with a broken time, is refused', async () => {
   const byId = (await list({ limit: 1 })).next;
   for (const cursor of [byId, writeCursor({ sort: 'invoices by time', value: 'soon', id: 1 })])

@@ -1,7 +1,7 @@
 /** Searches subscribers' notes, which hold a person's name and phone number (docs/panel.md#finding-a-subscriber). */
 import { sql, type RawBuilder, type SqlBool } from 'kysely';
 import type { DatabasePool } from '../connections/pool.ts';
-import { noteKey, SEPARATORS } from '../migrations/search-indexes.ts';
+import { noteKey } from '../migrations/search-indexes.ts';
 import { allOf, anyOf, escapeLike, type Condition } from './conditions.ts';
 import { containingByIndex, TRIGRAM } from './subscriber-search.ts';
 
@@ -24,13 +24,13 @@ function keyOfWord(word: string): RawBuilder<string> {
   )}`;
 }
 
-const isLongEnough = (word: string): boolean =>
-  Array.from(word.replaceAll(/\p{M}|\p{Pd}|\u0640/gu, '')).filter((letter) => !SEPARATORS.includes(letter)).length >=
-  TRIGRAM;
+/** The index knows only letters and digits. */
+const isLongEnough = (word: string): boolean => (word.match(/(?!\u0640)[\p{L}\p{N}]/gu) ?? []).length >= TRIGRAM;
 
 /** null: every word is too short for the index. */
 function inNote(search: string): RawBuilder<SqlBool> | null {
-  const words = wordsOf(search);
+  // Before it is escaped, because a wide percent sign becomes an ordinary one.
+  const words = wordsOf(search.normalize('NFKC'));
   if (!words.some(isLongEnough)) return null;
   const key = sql.raw(noteKey('subscribers.note'));
   return allOf(words.map((word) => sql<SqlBool>`${key} LIKE '%' || ${keyOfWord(word)} || '%'`));

@@ -1,4 +1,4 @@
-/** Reads what decides a subscriber's next sign-in. The speed comes from the same view and function as RADIUS' own. */
+/** Reads what decides a subscriber's next sign-in. The rule and the slow speed come from the same SQL as RADIUS' own. */
 import { sql } from 'kysely';
 import type { SignInSpeed } from '@proxpanel/contracts/panel/sign-in-outlook';
 import type { SignInFacts } from '@proxpanel/panel/ports';
@@ -26,10 +26,10 @@ async function readSpeed(db: Db, id: number): Promise<SignInSpeed> {
                         ELSE (now() AT TIME ZONE panel_time_zone()) + interval '1 day' END, 'YYYY-MM-DD') AS slow_until
       FROM fup_states AS used JOIN services ON services.id = used.service_id
       LEFT JOIN LATERAL (
-        SELECT name AS rule_name FROM bandwidth_rules WHERE ${sql.raw(RULE_APPLIES)} ORDER BY id LIMIT 1) AS rule ON true
+        SELECT name AS rule_name, download_kbps, upload_kbps FROM bandwidth_rules WHERE ${sql.raw(RULE_APPLIES)} ORDER BY id LIMIT 1) AS rule ON true
      CROSS JOIN LATERAL (
-       SELECT coalesce(panel_slow_rate(subscriber_id), (
-                SELECT value FROM radgroupreply WHERE groupname = 'service-' || services.id AND attribute = 'Mikrotik-Rate-Limit')) AS rate,
+       SELECT coalesce(panel_slow_rate(subscriber_id), rule.upload_kbps || '/' || rule.download_kbps,
+                       services.upload_kbps || '/' || services.download_kbps) AS rate,
               CASE WHEN is_slowed AND period_bytes >= used.monthly_quota_bytes THEN 'monthly_quota'
                    WHEN is_slowed THEN 'daily_quota' WHEN rule_name IS NOT NULL THEN 'rule' ELSE 'service' END AS reason
        OFFSET 0) AS speed
