@@ -100,6 +100,15 @@ test('the palette keeps a subscriber who was found by the note', async () => {
   expect(await screen.findByRole('option', { name: /^amina/ })).toBeTruthy();
 });
 
+test('the palette opens an invoice by its number', async () => {
+  server.use(answer('/api/invoices/9', invoice()));
+  const user = openPanel('/settings/appearance');
+  await user.click(await screen.findByRole('button', { name: 'Search' }));
+  await user.type(await screen.findByRole('combobox', { name: /Search/ }), 'inv 9');
+  await user.click(await screen.findByRole('option', { name: 'INV-000009' }));
+  expect(await screen.findByRole('article')).toBeTruthy();
+});
+
 test('the filters in the address reach the invoices, their total and the export', async () => {
   const user = openPanel('/invoices?status=open&from=2027-01-01&to=nonsense');
   await screen.findByText(

@@ -46,6 +46,7 @@ test('the date that was shown is saved, and a repeat after an unknown outcome is
 
 test.each([
   [{ expires_at: null }, NEW_EXPIRY, 'It has no expiry now. Renewing gives it one.', null],
+  [{}, null, 'Its service is valid without end, so it will never expire.', null],
   [{ is_active: false }, NEW_EXPIRY, 'It stays inactive, so it cannot connect.', null],
   [{ expires_at: null }, null, 'It never expires: there is nothing to renew.', 'true'],
 ])('renewing %j until %s says "%s"', async (changes, expiresAt, note, disabled) => {

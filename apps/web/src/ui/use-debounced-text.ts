@@ -14,9 +14,12 @@ export function useDebouncedText(
 ): [string, (text: string) => void, () => void] {
   const [typed, setTyped] = useState(value);
   const [seen, setSeen] = useState(value);
+  // On a slow machine, the person types on before the committed text comes back as `value`.
+  const [committed, setCommitted] = useState<string | null>(null);
   if (value !== seen) {
     setSeen(value);
-    setTyped(value);
+    setCommitted(null);
+    if (value !== committed) setTyped(value);
   }
   const newestCommit = useRef(commit);
   const timer = useRef<number | undefined>(undefined);
@@ -26,6 +29,7 @@ export function useDebouncedText(
   useEffect(() => {
     if (typed === value) return undefined;
     timer.current = window.setTimeout(() => {
+      setCommitted(typed);
       newestCommit.current(typed);
     }, WAIT_MS);
     return () => {
@@ -34,7 +38,9 @@ export function useDebouncedText(
   }, [typed, value]);
   const commitNow = (): void => {
     window.clearTimeout(timer.current);
-    if (typed !== value) commit(typed);
+    if (typed === value) return;
+    setCommitted(typed);
+    commit(typed);
   };
   return [typed, setTyped, commitNow];
 }

@@ -1,7 +1,7 @@
 /** Keeps a list's filters and order in the page's address. So people can bookmark or send a list, and go back to it. */
-import { useSearchParams } from 'react-router';
 import type { z } from 'zod';
 import { useCursorPages, type CursorPages } from './pager.tsx';
+import { useAddress } from './use-address.ts';
 
 export type ViewChange<View> = { [Name in keyof View]?: View[Name] | undefined };
 
@@ -17,7 +17,7 @@ export type ViewShape<View> = { readonly [Name in keyof View]-?: z.ZodType<View[
 
 /** An invalid parameter is ignored. The address has only what differs from `plain`. */
 export function useListAddress<View extends object>(shape: ViewShape<View>, plain: View): ListAddress<View> {
-  const [address, setAddress] = useSearchParams();
+  const [address, changeAddress] = useAddress();
   const view = { ...plain };
   for (const name of Object.keys(shape) as (keyof View & string)[]) {
     const text = address.get(name);
@@ -25,16 +25,13 @@ export function useListAddress<View extends object>(shape: ViewShape<View>, plai
     if (value !== undefined) view[name] = value;
   }
   const change = (changed: ViewChange<View>): void => {
-    const withChanges = (now: URLSearchParams): URLSearchParams => {
-      const next = new URLSearchParams(now);
+    changeAddress((next) => {
       for (const [name, value] of Object.entries(changed as Record<string, string | number | boolean | undefined>)) {
         if (value === undefined || value === '' || value === plain[name as keyof View]) next.delete(name);
         else next.set(name, String(value));
       }
       return next;
-    };
-    // Replace the entry in the browser's history. So "Back" leaves the list, and does not undo the search letter by letter.
-    setAddress(withChanges, { replace: true });
+    });
   };
   return { view, change, pages: useCursorPages(JSON.stringify(view)) };
 }

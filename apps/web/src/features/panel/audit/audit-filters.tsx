@@ -19,7 +19,7 @@ export function AuditFilterFields({ view, change }: ListAddress<View>) {
     <div role="search" className="grid grid-cols-2 gap-3 max-lg:*:first:col-span-2 lg:grid-cols-[3fr_2fr_2fr_2fr_2fr]">
       <TextFilter
         label={t`Name of the record`}
-        placeholder={t`Whole name, or invoice number`}
+        placeholder={t`User name, service or invoice`}
         value={view.name}
         onChange={(name) => {
           change({ name, entity_id: undefined });

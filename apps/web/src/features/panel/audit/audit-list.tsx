@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import type { AuditFilters } from '@proxpanel/contracts/panel/audit-search';
 import { notLoaded } from '../../../api/not-loaded.ts';
+import { rowIdOf } from '../../../api/row-id.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
@@ -114,7 +115,8 @@ export function AuditList() {
           <NotLoaded {...notLoaded(log)} />
         ) : rows.length === 0 ? (
           <p className="text-muted" role="status">
-            {isFiltered(filters) ? t`No entry matches.` : t`Nothing has been done yet.`}
+            {isFiltered(filters) ? t`No entry matches.` : t`Nothing has been done yet.`}{' '}
+            {filters.name === undefined ? null : t`The name must be whole, and notes are not searched here.`}
           </p>
         ) : (
           <>
@@ -140,11 +142,17 @@ export function AuditList() {
 /** Names the record that a link has chosen, because no field shows that filter. */
 function OneRecord({ filters, name, onEnd }: { filters: AuditFilters; name: string | null; onEnd: () => void }) {
   const { entity = '', entity_id: id = '' } = filters;
+  // An imported subscriber may have no entry that names it.
+  const subscriberId = entity === 'subscriber' ? rowIdOf(id) : null;
+  const subscriber = useApiQuery('readSubscriber', {
+    params: { id: subscriberId ?? 0 },
+    enabled: subscriberId !== null,
+  });
   if (id === '') return null;
   return (
     <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
       <p className="wrap-anywhere">
-        {t`Only the entries of ${{ record: recordText({ entity, entity_id: id, entity_name: name }) }}.`}{' '}
+        {t`Only the entries of ${{ record: recordText({ entity, entity_id: id, entity_name: subscriber.data?.username ?? name }) }}.`}{' '}
         {entity === 'subscriber' ? (
           <span className="text-muted">{t`An import has one entry for its whole file, which is not shown here.`}</span>
         ) : null}

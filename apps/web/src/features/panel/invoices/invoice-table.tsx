@@ -13,7 +13,11 @@ import { Table, type Column } from '../../../ui/table.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { StatusBadge } from './status-badge.tsx';
 
-const actionWords = (): Record<Invoice['status'], string> => ({ open: t`Reopen`, paid: t`Paid`, cancelled: t`Cancel` });
+const actionWords = (): Record<Invoice['status'], string> => ({
+  open: t`Reopen`,
+  paid: t`Mark paid`,
+  cancelled: t`Cancel`,
+});
 
 function changedText({ number, status }: Invoice): string {
   const invoice = leftToRight(number);

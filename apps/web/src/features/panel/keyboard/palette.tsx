@@ -2,6 +2,8 @@ import { i18n } from '@lingui/core';
 import { t } from '@lingui/core/macro';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { invoiceIdOf } from '@proxpanel/contracts/panel/invoice-search';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
@@ -77,6 +79,7 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
         foundBy: search,
       })),
     },
+    { name: t`Invoices`, items: seesAll ? invoiceItems(search, open) : [] },
     { name: t`Pages`, items: pages.map(({ name, address }) => open(name, address)) },
     ...(seesAll && status !== undefined && status.cluster !== null ? groupsOf(status, open, copy) : []),
     { name: t`This page`, items: [{ name: t`Print…`, onChoose: print }] },
@@ -93,6 +96,12 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
 }
 
 type Open = (name: string, address: string, hint?: string) => PaletteItem;
+
+/** Digits alone are more likely a subscriber's phone number. */
+function invoiceItems(search: string, open: Open): PaletteItem[] {
+  const id = /^\s*inv/i.test(search) ? invoiceIdOf(search) : null;
+  return id === null ? [] : [{ ...open(invoiceNumberOf(id), `/invoices/${String(id)}`), foundBy: search }];
+}
 
 /** What an admin of a cluster finds besides the pages of the panel. */
 function groupsOf(status: ClusterStatus, open: Open, copy: (command: string) => PaletteItem): PaletteGroup[] {

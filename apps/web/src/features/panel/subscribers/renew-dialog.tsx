@@ -57,6 +57,9 @@ function Preview({ renewal }: { renewal: Renewal }) {
   const notes = [
     ...reasonsAgainst(renewal),
     ...(subscriber.expires_at === null && expiresAt !== null ? [t`It has no expiry now. Renewing gives it one.`] : []),
+    ...(subscriber.expires_at !== null && expiresAt === null
+      ? [t`Its service is valid without end, so it will never expire.`]
+      : []),
     ...(subscriber.is_active ? [] : [t`It stays inactive, so it cannot connect.`]),
     ...(slow === null ? [] : [slow, t`Renewing does not change that.`]),
   ];

@@ -17,9 +17,9 @@ const refusalTexts = (): Record<SignInOutlook['refusals'][number], string> => ({
 
 function acceptedText(speed: SignInSpeed | null): string {
   if (speed?.download_kbps == null || speed.upload_kbps === null)
-    return t`With the right password, a sign-in would be accepted now.`;
+    return t`With the right name and password, a sign-in would be accepted now.`;
   const [download, upload] = [speedText(speed.download_kbps), speedText(speed.upload_kbps)];
-  return t`With the right password, a sign-in would be accepted now, at ${download} down and ${upload} up.`;
+  return t`With the right name and password, a sign-in would be accepted now, at ${download} down and ${upload} up.`;
 }
 
 function reasonText(speed: SignInSpeed, subscriber: Subscriber): string | null {
@@ -32,7 +32,7 @@ function reasonText(speed: SignInSpeed, subscriber: Subscriber): string | null {
 }
 
 /** Says whether RADIUS would accept the subscriber now, at which speed, and why. */
-export function SignInLine({ subscriber }: { subscriber: Subscriber }) {
+export function SignInLine({ subscriber, isOnline }: { subscriber: Subscriber; isOnline: boolean }) {
   const outlook = useApiQuery('signInOutlook', { params: { id: subscriber.id } });
   if (outlook.data === undefined || outlook.isError) return <NotLoaded {...notLoaded(outlook)} />;
   const { refusals, speed, is_at_session_limit: isAtLimit } = outlook.data;
@@ -54,6 +54,11 @@ export function SignInLine({ subscriber }: { subscriber: Subscriber }) {
       <span>
         <strong className="font-medium">{isRefused ? t`A sign-in would be refused now.` : acceptedText(speed)}</strong>{' '}
         {reasons.filter((reason) => reason !== null).join(' ')}
+        {isRefused || isOnline ? null : (
+          <span className="block text-sm text-muted">
+            {t`If the modem is refused, check its password and the letter case of its user name. RADIUS’ reject log on the servers has the reason.`}
+          </span>
+        )}
       </span>
     </p>
   );

@@ -42,7 +42,7 @@ export function SubscriberDetails({ subscriber, auditLink, invoices, onRemoved }
   };
   return (
     <div className="flex flex-col gap-5">
-      <SignInLine subscriber={subscriber} />
+      <SignInLine subscriber={subscriber} isOnline={isOnline ?? subscriber.is_online} />
       <Card
         title={t`Account`}
         aside={<StateBadges subscriber={{ ...subscriber, is_online: isOnline ?? subscriber.is_online }} />}
