@@ -38,7 +38,7 @@ function Head() {
   );
 }
 
-/** Main is lost, and this server does not take over by itself. So the promotion is the admin's most important button. */
+/** Main is lost, and this server does not take over by itself. So the promotion is the first button. */
 const promotionNeeded: ReadonlySet<string> = new Set(['main_lost_blocked', 'main_lost_by_hand']);
 
 /**
@@ -48,17 +48,21 @@ const promotionNeeded: ReadonlySet<string> = new Set(['main_lost_blocked', 'main
 const promotionNotAdvised: ReadonlySet<string> = new Set(['main_lost_counting', 'fenced']);
 
 function VerdictButtons({ verdict }: { verdict: Verdict }) {
-  const { promote, place, isHoldUseful } = useStatus((status) => ({
+  const { promote, place, isHoldUseful, isPaused } = useStatus((status) => ({
     promote: status.promote,
     place: promotePlace(status),
     isHoldUseful: canBeHeld(status),
+    isPaused: status.failover?.blockers.some(({ code }) => code === 'hold') === true,
   }));
   // Another secondary has at least as much of main's WAL, and takes over first. If both did it, there would be two mains.
   const isOtherFirst = verdict.params['blocker'] === 'other_is_ahead' || promote.instead_node_id !== undefined;
   // Without a network, this server cannot tell whether main is lost.
   const isRisky = isOtherFirst || verdict.params['blocker'] === 'no_witness';
   const isNeeded = promotionNeeded.has(verdict.code) && !isRisky;
-  const isAdvised = isNeeded || (verdict.act?.code === 'promote' && !isRisky && !promotionNotAdvised.has(verdict.code));
+  // The countdown asks for a pause if main still serves customers. A promotion would then make two mains.
+  const isAdvised = isNeeded
+    ? !isPaused
+    : verdict.act?.code === 'promote' && !isRisky && !promotionNotAdvised.has(verdict.code);
   const canRehearse = verdict.level === 'protected' && promote.mode === 'switchover';
   const act = <VerdictAct finding={verdict} />;
   return (

@@ -41,13 +41,27 @@ test('where a hold keeps a server from taking over, it can be ended, and nobody 
   const state = await stateOfCluster();
   const names = state.getAllByRole('button').map(({ textContent }) => textContent);
   expect(names).toEqual(['Promote to Main', 'Resume…']);
-  expect(state.getByRole('button', { name: 'Promote to Main' }).className).toContain('bg-ink');
   expect(screen.getByText('If it still serves customers, do not take over')).toBeTruthy();
   // The verdict has said the first reason, and main's card the second.
   const others = within(screen.getByRole('region', { name: 'Other reasons why it does not take over' }));
   expect(others.getAllByRole('listitem').map(({ textContent }) => textContent)).toEqual([
     'The version of main is unknown.',
   ]);
+});
+
+test.each([
+  ['main_lost_by_hand', 'end_hold', ['hold'], []],
+  ['main_lost_by_hand', 'promote', ['switched_off', 'hold'], []],
+  ['main_lost_blocked', 'promote', ['stale', 'hold'], []],
+  ['main_lost_by_hand', 'promote', ['switched_off'], ['Promote to Main']],
+] as const)('%s with the act %s and the blockers %j has the primary buttons %j', async (code, act, codes, primary) => {
+  const failover = failoverReady({ blockers: codes.map((each) => ({ code: each, sentence: 'No.' })) });
+  statusIs(() => stuck(code, { code: act }, { failover }));
+  openPanel('/settings/cluster');
+  const buttons = (await stateOfCluster()).getAllByRole('button');
+  expect(buttons[0]?.textContent).toBe('Promote to Main');
+  const filled = buttons.filter(({ className }) => className.includes('bg-ink'));
+  expect(filled.map(({ textContent }) => textContent)).toEqual(primary);
 });
 
 test('if another secondary goes first, the page does not advise to promote this one, and offers a hold', async () => {

@@ -74,6 +74,10 @@ test('a secondary whose main takes no writes is 2: wait, or promote, or why not'
   expect(lost({ promote: { ...promote, allowed: true, reasons: [] } }).next).toContain('promote --emergency');
   const verdict = { ...wellSecondary().verdict, act: { code: 'acknowledge_failover' } } as const;
   expect(lost({ verdict, promote: { ...promote, allowed: true } }).next).toContain('proxpanel-cluster resume');
+  const paused = { ...verdict, act: { code: 'end_hold' } } as const;
+  expect(lost({ verdict: paused, promote: { ...promote, allowed: true } }).next).toBe(
+    'Look at main first. If only the link is cut, repair it. If main is lost: proxpanel-cluster promote --emergency',
+  );
   expect(lost({})).toMatchObject({ exitCode: 2, next: expect.stringContaining('Not now.') as string });
   const away = { code: 'arbiter_away', sentence: 'The arbiter does not answer.' };
   expect(lost({ promote: { ...promote, allowed: false, reasons: [away] } }).next).toContain('--without-arbiter');

@@ -101,18 +101,17 @@ function mainsNext({ status, panelRuns }: StatusFacts): string {
   return `This main waits, read-only: ${failover?.sentence ?? database.sentence}${claim}`;
 }
 
-/** The page's next step is Resume. */
-const isPaused = ({ act }: Finding): boolean => act?.code === 'acknowledge_failover' || act?.code === 'end_hold';
-
 function secondarysNext({ failover, promote, server, verdict }: ClusterStatus): string {
   const emergency = panelCommand(server.commands, 'promote --emergency');
   if (failover?.countdown_ms != null) {
     const seconds = Math.ceil(failover.countdown_ms / 1_000);
     return `Wait: this server takes over by itself in ${String(seconds)} s; or, at once: ${emergency}`;
   }
-  if (promote.allowed && isPaused(verdict))
-    return `Look at main first. If it is lost: ${panelCommand(server.commands, 'resume')}; or, at once: ${emergency}`;
-  if (promote.allowed) return `Look at main first. If it is lost: ${emergency}`;
+  if (promote.allowed) {
+    const resume =
+      verdict.act?.code === 'acknowledge_failover' ? `${panelCommand(server.commands, 'resume')}; or, at once: ` : '';
+    return `Look at main first. If only the link is cut, repair it. If main is lost: ${resume}${emergency}`;
+  }
   // An admin may promote without the arbiter (docs/safety.md#arbiter-away).
   const reason = promote.reasons.find(({ code }) => code !== 'arbiter_away');
   return reason === undefined

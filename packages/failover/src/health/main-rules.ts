@@ -177,7 +177,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     since: heardAt,
     words: (params) => [
       inTurn(say('Perhaps nobody can save: {main} is silent, and {self} does not take over.', params), params.reason),
-      params.forecast,
+      // With such an obstacle, a promotion may lose data, or another server should go first.
+      inTurn(sayRepairLink(params.main), params.forecast),
     ],
   }),
   row({
@@ -201,7 +202,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     since: heardAt,
     words: (params) => [
       inTurn(say('Perhaps nobody can save: {main} is silent, and nobody takes over by itself.', params), params.reason),
-      params.forecast,
+      inTurn(sayRepairLink(params.main), say('If {main} is really off, promote {self}.', params), params.forecast),
     ],
   }),
   row({
@@ -352,6 +353,10 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     ],
   }),
 ];
+
+function sayRepairLink(main: string): Sentence {
+  return say('If only the link to {main} is cut, repair it.', { main });
+}
 
 /** null: main needs no admin, or another server is the one to ask. */
 function sayHowToResume({ role, arbiter, copies, isFormerMainOff, main }: VerdictFacts): Sentence | null {

@@ -85,6 +85,20 @@ describe('main is lost', () => {
     expect(evaluate(facts)).toMatchObject(expected);
   });
 
+  test.each([
+    ['hold', 'If only the link to Beirut DC1 is cut, repair it. If Beirut DC1 is really off, promote Tripoli DC2.'],
+    [
+      'switched_off',
+      'If only the link to Beirut DC1 is cut, repair it. If Beirut DC1 is really off, promote Tripoli DC2.',
+    ],
+    ['stale', 'If only the link to Beirut DC1 is cut, repair it.'],
+  ])('with the blocker %s, the alarm allows for a cut link', (code, advice) => {
+    expect(evaluate(lost({ ...blocked(code), forecast: 'Nothing is missing.' }))).toMatchObject({
+      level: 'act_now',
+      consequence: `${advice} Nothing is missing.`,
+    });
+  });
+
   test('without an arbiter, nobody speaks of a lease', () => {
     expect(codesOf(lost({}))).not.toContain('main_lost_arbiter');
   });
