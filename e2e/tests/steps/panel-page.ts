@@ -84,7 +84,7 @@ export async function findSubscriber(page: Page, username: string): Promise<void
 /** Checks the page of a secondary: it has one banner with a link to main, and these buttons are disabled and say why. */
 export async function expectReadOnly(page: Page, mainUrl: string, buttons: readonly string[]): Promise<void> {
   const banner = page.getByRole('region', { name: 'Read-only' });
-  await expect(banner).toContainText('This server is a copy and takes no changes.');
+  await expect(banner).toContainText('This server is a secondary: its database follows main and is read-only.');
   const link = banner.getByRole('link', { name: mainUrl });
   // The address may still change, because a search reaches it after a pause in typing.
   await expect(async () => {

@@ -62,8 +62,9 @@ test.each(pages)('%s: the banner leads to main, and each button says why it does
   server.use(signedInAs('admin', { writes: closedWrites }));
   const user = openPanel(address);
   const banner = within(await screen.findByRole('region', { name: 'Read-only' }));
-  expect(banner.getByText(/This server is a copy and takes no changes\./)).toBeTruthy();
-  expect(banner.getByText(new RegExp(closedWrites.sentence.replace(/[()]/g, '\\$&')))).toBeTruthy();
+  expect(banner.getByRole('status').textContent).toBe(
+    `${closedWrites.sentence}Changes are made on the main server: http://10.0.0.1`,
+  );
   expect(banner.getByRole('link', { name: 'http://10.0.0.1' }).getAttribute('href')).toBe(`http://10.0.0.1${address}`);
   for (const name of buttons) {
     const button = await screen.findByRole('button', { name });

@@ -118,7 +118,7 @@ test.each([
     http.get('/api/*', () => refusal(503, 'DATABASE_DOWN', 'The database does not answer.')),
   );
   await user.type(within(signIn).getByLabelText('Password'), 'x{Enter}');
-  await screen.findByText('This server is a copy and takes no changes.');
+  await screen.findByText('Changes are made on the main server:');
   await waitFor(() => {
     expect(signIn.isConnected).toBe(false);
   });

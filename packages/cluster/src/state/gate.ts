@@ -9,7 +9,7 @@ const SENTENCES = {
    * Shut until this server has asked the other servers once: another server may have become main while this server was away
    * (docs/safety.md#terms).
    */
-  asking: say('This server has just started and asks the other servers whether it is still main.'),
+  asking: say('This server has just started, and takes no writes until it knows that it is still main.'),
   lease: say('This server has no lease as main: another one may be main, so writes are shut.'),
   handover: say('The main server is being changed; writes go on in a moment, on another server.'),
   promotion: say('This server is being promoted; writes are taken in a moment.'),

@@ -13,12 +13,7 @@ export function ReadOnlyBanner() {
   return (
     <section aria-label={t`Read-only`} className="mb-5 print:hidden">
       <Banner tone="info" role="status">
-        <p>
-          <strong className="font-semibold">
-            {mainUrl === null ? t`This server takes no changes now.` : t`This server is a copy and takes no changes.`}
-          </strong>{' '}
-          {sentence}
-        </p>
+        <p className="font-semibold">{sentence}</p>
         {mainUrl === null ? null : (
           <p>
             {t`Changes are made on the main server:`} <SamePageLink server={mainUrl} />
