@@ -69,6 +69,7 @@ export function withDisbandedCluster(file: NodeFile, nowMs: WallMs, sentence: Ph
     ...withNewKeys(file, nowMs),
     membership: membership === null ? null : { ...membership, is_active: false },
     ended_membership: { at: new Date(nowMs).toISOString(), ...inTurn(sentence) },
+    accounts_from_main_since: null,
   };
 }
 

@@ -53,7 +53,7 @@ export const turnOffSecondFactorBodySchema = z
 export const meReplySchema = z.object({
   user: userSchema,
   /**
-   * Only after a join: since when main's accounts and passwords are valid on this server (docs/joining.md#after-the-join).
+   * From a join until this server leaves: since when main's accounts and passwords are valid on this server (docs/joining.md#after-the-join).
    */
   accounts_from_main_since: z.string().nullable(),
   /** Whether this server takes writes. If it does not, `sentence` says why, and `main_url` is the address of main. */
