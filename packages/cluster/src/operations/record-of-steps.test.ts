@@ -98,7 +98,7 @@ test('a plan with a step that nobody performs fails, and says which step it is',
   await using server = await aRun('automatic_failover', { take_lease: undefined as never });
   await server.start();
   await server.clock.runFor(60_000);
-  expect(server.record()?.outcome).toMatch(/^It failed: Nothing performs the step take_lease of automatic_failover/);
+  expect(server.record()?.outcome).toMatch(/^Nothing performs the step take_lease of automatic_failover/);
 });
 
 test('while an operation runs, the next one is told who began it; one whose end was not written blocks nobody', async () => {

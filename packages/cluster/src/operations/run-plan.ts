@@ -190,7 +190,7 @@ async function fail<Context extends OperationsContext>(
   }
   const failed = await setPhase(context, operation, step.name, 'failed', reason);
   if (next === 'give_up') {
-    const outcome = inTurn(say('It failed:'), reason, await stateNow(context));
+    const outcome = inTurn(reason, await stateNow(context));
     const ended = await endOperation(context, failed, 'failed', outcome);
     await run.onFailed(context, ended, { step: step.name, reason, pause: null });
     return ended;

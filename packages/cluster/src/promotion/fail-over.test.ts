@@ -147,7 +147,7 @@ test('a promotion that fails gives the lease back, and says at which step it fai
   await clock.runFor(10_000);
   const [failed] = operations.values();
   expect(failed).toMatchObject({ state: 'failed' });
-  expect(failed?.outcome).toBe('It failed: PostgreSQL was killed. This server is read-only as before.');
+  expect(failed?.outcome).toBe('PostgreSQL was killed. This server is read-only as before.');
   expect([outside.arbiter?.main, context.nodeFile.get().membership?.lease]).toEqual([null, null]);
   expect(context.nodeFile.get().journal.at(-1)).toMatchObject({
     type: 'failover_blocked',
