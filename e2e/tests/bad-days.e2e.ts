@@ -96,7 +96,7 @@ test('"×" removes a server after asking, shows the new secret, and the removed 
   await goToClusterPage(page, 'Settings');
   await page.getByRole('button', { name: `Remove ${SECOND}` }).click();
   const dialog = page.getByRole('dialog', { name: `Remove ${SECOND}?` });
-  await expect(dialog.getByText(/is dropped, so the main server keeps no more WAL/)).toBeVisible();
+  await expect(dialog.getByText(/^It loses its replication slot and its logins/)).toBeVisible();
   await dialog.getByRole('button', { name: 'Remove', exact: true }).click();
   const secretDialog = page.getByRole('dialog', { name: 'Save this secret now' });
   await expect(secretDialog).toBeVisible({ timeout: 60_000 });

@@ -18,8 +18,17 @@ test('a card shows status, version, last seen and lag, and on main a × that rem
   }
   await user.click(secondary.getByRole('button', { name: 'Remove DC2 Secondary' }));
   const dialog = await screen.findByRole('dialog', { name: 'Remove DC2 Secondary?' });
-  expect(dialog.textContent).toContain('proxpanel-cluster user password NAME');
+  await user.click(within(dialog).getByText(/^It keeps its copy of all passwords and secrets/));
+  await within(dialog).findByText('proxpanel-cluster user password NAME');
   expect(shownAddress()).toBe('/settings/cluster/remove/2');
+});
+
+test('the × dialog says what the admin must know in under 120 words', async () => {
+  statusIs(() => mainStatus());
+  openPanel('/settings/cluster/remove/2');
+  const { textContent: text } = await screen.findByRole('dialog', { name: 'Remove DC2 Secondary?' });
+  expect(text).toMatch(/keeps its data.*nothing takes over.*slot.*new cluster secret.*RADIUS.*passwords and secrets/);
+  expect(text.split(/[ .]+/).length).toBeLessThan(120);
 });
 
 test.each([

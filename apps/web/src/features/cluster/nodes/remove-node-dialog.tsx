@@ -1,5 +1,4 @@
 import { t } from '@lingui/core/macro';
-import { Trans } from '@lingui/react/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { routerRemovalLine } from '@proxpanel/contracts/radius/router-recipe';
 import { toast } from 'sonner';
@@ -34,7 +33,7 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
   return (
     <ConfirmDialog
       title={t`Remove ${{ name: node.display_name }}?`}
-      description={t`It leaves the cluster and stops following the main server. Its data stays on it, as it is then.`}
+      description={t`It stops following main and keeps its data. To return, it must join again.`}
       action={t`Remove`}
       kind="danger"
       busy={remove.isPending}
@@ -51,20 +50,8 @@ export function RemoveNodeDialog({ node, hasArbiter }: { node: StatusNode; hasAr
         </Banner>
       ) : null}
       <ul className="list-disc ps-5">
-        {node.slot_name === null ? null : (
-          <li>
-            <Trans>
-              The slot{' '}
-              <code dir="ltr" className="font-mono">
-                {node.slot_name}
-              </code>{' '}
-              is dropped, so the main server keeps no more WAL for it.
-            </Trans>
-          </li>
-        )}
-        <li>{t`It loses its logins and its line in pg_hba.conf. You get a new cluster secret.`}</li>
-        <li>{t`Its page says that it was removed. To return, it must join and clone again.`}</li>
-        <li>{t`When it learns of this, the RADIUS that the panel has set up there stops until an admin turns it on again.`}</li>
+        <li>{t`It loses its replication slot and its logins. You get a new cluster secret.`}</li>
+        <li>{t`If the panel has set up its RADIUS, that stops when it learns of the removal.`}</li>
       </ul>
       <RouterRemoval line={routerLine} />
       <WhatItKeeps hasArbiter={hasArbiter} />

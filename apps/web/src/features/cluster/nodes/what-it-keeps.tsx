@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import { useStatus } from '../../../api/cluster-status.ts';
+import { Disclosure } from '../../../ui/disclosure.tsx';
 
 /** Works on a machine that was set up as in docs/arbiter.md. */
 const DELETE_LOGIN_COMMAND = `ETCDCTL_API=3 ETCDCTL_USER="root:$(cat ~/arbiter-root.password)" etcdctl --endpoints https://127.0.0.1:2379 --cacert /var/lib/etcd/arbiter.crt user delete proxpanel-NAME`;
@@ -12,25 +13,28 @@ export function WhatItKeeps({ hasArbiter }: { hasArbiter: boolean }) {
   return (
     <>
       {hasArbiter ? (
-        <p className="mt-3 font-medium text-bad">
+        <p className="font-medium text-bad">
           {t`It can still shut the main server, until you delete its login at the arbiter:`}{' '}
           <CommandText command={DELETE_LOGIN_COMMAND} />
         </p>
       ) : null}
-      <p className="mt-3">{t`It keeps what it has copied. Renew it if you do not trust who has that server:`}</p>
-      <ul className="list-disc ps-5">
-        <li>
-          {t`Password hashes of admins and resellers`}:{' '}
-          <CommandText command={panelCommand(commands, 'user password NAME')} />
-        </li>
-        <li>{t`Secrets of routers, passwords of subscribers: enter new ones on their pages`}</li>
-        <li>
-          <Trans>
-            The key that seals them (<bdi dir="ltr">PANEL_ENCRYPTION_KEY</bdi>)
-          </Trans>
-          : <CommandText command="openssl rand -hex 32" />
-        </li>
-      </ul>
+      <Disclosure
+        title={t`It keeps its copy of all passwords and secrets. Renew them if you do not trust whoever has that server.`}
+      >
+        <ul className="list-disc ps-5">
+          <li>
+            {t`Password hashes of admins and resellers`}:{' '}
+            <CommandText command={panelCommand(commands, 'user password NAME')} />
+          </li>
+          <li>{t`Secrets of routers, passwords of subscribers: enter new ones on their pages`}</li>
+          <li>
+            <Trans>
+              The key that seals them (<bdi dir="ltr">PANEL_ENCRYPTION_KEY</bdi>)
+            </Trans>
+            : <CommandText command="openssl rand -hex 32" />
+          </li>
+        </ul>
+      </Disclosure>
     </>
   );
 }
