@@ -29,6 +29,7 @@ const BAD: readonly [what: string, path: string, text: string, says: string][] =
   ['a registry', 'a.yaml', `from: ${registry}\n`, 'registry'],
   ['an unfinished merge', 'a.ts', `${'<'.repeat(7)} HEAD\n`, 'merge'],
   ['a sync of every file system', 'a.sh', 'sync "$file"\n', 'uutils'],
+  ['a gendered pronoun', 'apps/web/src/a.ts', "const a = 'He paid.';\n", 'pronoun'],
   ['a barrel', 'src/index.ts', 'export const a = 1;\n', 'barrel'],
   ['a test of an unknown need', 'a.spec.ts', '', 'x.test.ts'],
   ['a test of an unknown service', 'a.mysql.test.ts', '', 'x.test.ts'],

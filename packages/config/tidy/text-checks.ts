@@ -5,6 +5,8 @@ interface ForbiddenText {
   readonly message: string;
   /** Oxlint finds this in scripts. */
   readonly isLinted?: true;
+  /** Missing: every file. */
+  readonly paths?: RegExp;
 }
 
 // Each word is in two parts. Otherwise the check would find it in this file.
@@ -32,14 +34,19 @@ const FORBIDDEN: readonly ForbiddenText[] = [
     pattern: /^(<{7}|>{7}) /,
     message: 'the mark of an unfinished merge',
   },
+  {
+    pattern: /\b(he|him|his|himself|she|her|hers|herself)\b/i,
+    message: 'a gendered pronoun: name the person, or write "they"',
+    // The product and its manual. A test may tell of a person with a name.
+    paths: /\.md$|\/src\/(?!.*(\.test\.|testing\/))/,
+  },
 ];
 
-/**
- * Finds, in any text file: notes for later, paths of one machine, names of package registries, and marks of an unfinished
- * merge.
- */
+/** Finds the lines of a text file that have something of `FORBIDDEN`. */
 export function findForbiddenText({ path, text }: SourceText): Finding[] {
-  const forbidden = FORBIDDEN.filter(({ isLinted }) => isLinted !== true || !SCRIPT.test(path));
+  const forbidden = FORBIDDEN.filter(
+    ({ isLinted, paths }) => (isLinted !== true || !SCRIPT.test(path)) && (paths?.test(path) ?? true),
+  );
   return text.split('\n').flatMap((content, index) =>
     forbidden
       .filter(({ pattern }) => pattern.test(content))

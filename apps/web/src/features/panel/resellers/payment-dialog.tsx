@@ -63,13 +63,13 @@ export function PaymentDialog({ reseller, currency, onClose }: PaymentDialogProp
         <legend className="mb-2 text-sm font-medium">{t`Kind`}</legend>
         <Choice
           label={t`Payment`}
-          explanation={t`He paid in: the balance rises.`}
+          explanation={t`The reseller paid in: the balance rises.`}
           value="payment"
           {...register('kind')}
         />
         <Choice
           label={t`Charge`}
-          explanation={t`He owes it: the balance falls.`}
+          explanation={t`The reseller owes it: the balance falls.`}
           value="charge"
           {...register('kind')}
         />

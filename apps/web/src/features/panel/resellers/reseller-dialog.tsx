@@ -69,7 +69,7 @@ export function ResellerDialog({ reseller, onClose }: { reseller: Reseller | nul
   return (
     <FormDialog
       title={isNew ? t`Add a reseller` : t`Edit ${{ name: rowForm.row?.username ?? '' }}`}
-      description={t`He signs in to this panel and sees his own subscribers alone.`}
+      description={t`Resellers sign in to this panel and see only their own subscribers.`}
       action={isNew ? t`Add reseller` : t`Save`}
       {...rowForm.dialog}
       onClose={onClose}
@@ -93,7 +93,7 @@ export function ResellerDialog({ reseller, onClose }: { reseller: Reseller | nul
       {isNew ? null : (
         <CheckField
           label={t`May sign in`}
-          hint={t`If not, his subscribers stay, and stay connected.`}
+          hint={t`If not, the reseller’s subscribers stay, and stay connected.`}
           error={errors.is_active?.message}
           {...register('is_active')}
         />
