@@ -40,6 +40,8 @@ test.each([
   const button = (await card('DC2 Secondary')).getByRole('button', { name: 'Promote to Main' });
   expect(screen.getAllByRole('button', { name: 'Promote to Main' })).toHaveLength(1);
   expect(button.className).not.toContain('bg-ink');
+  // It has the card's last row to itself.
+  expect(button.closest('article')?.lastElementChild?.textContent).toBe('Promote to Main');
   expect((await card('DC1 Primary')).queryByRole('button')).toBeNull();
 });
 

@@ -105,15 +105,17 @@ export function ServerCard({ nodeId }: { nodeId: number }) {
         {silent ? <Silent since={lastSeenAt} /> : <StatusBadge {...node.badge} />}
         <VersionBadge version={node.version} differs={node.versionsDiffer} />
       </div>
-      <div className="flex flex-wrap items-center justify-between gap-x-2 md:min-h-(--control-compact)">
-        <p className={`flex items-center gap-2 ${silent ? 'text-muted' : ''}`}>
-          <Icon aria-hidden="true" className={`size-3.5 shrink-0 ${colours[kind] ?? 'text-muted'}`} />
-          {words}
-        </p>
-        {node.hasPromote ? <PromoteButton compact className="relative" /> : null}
-      </div>
+      <p className={`flex items-center gap-2 py-1 ${silent ? 'text-muted' : ''}`}>
+        <Icon aria-hidden="true" className={`size-3.5 shrink-0 ${colours[kind] ?? 'text-muted'}`} />
+        {words}
+      </p>
       <Facts node={node} />
       <Load nodeId={nodeId} silent={silent} />
+      {node.hasPromote ? (
+        <div className="mt-1.5 mb-1">
+          <PromoteButton compact className="relative w-full" />
+        </div>
+      ) : null}
     </article>
   );
 }
