@@ -7,8 +7,9 @@ import { failoverReady } from '../testing/change-fixtures.ts';
 import { pathEnd } from '../testing/figure-fixtures.ts';
 import { agoIso, allowed, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { switchover } from '../testing/operation-fixtures.ts';
-import { me } from '../testing/panel-fixtures.ts';
+import { dashboard, me } from '../testing/panel-fixtures.ts';
 import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
+import { tookOver } from '../testing/scenes.ts';
 import { mainStatus, secondaryStatus, standaloneStatus, verdict } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -32,6 +33,23 @@ test.each(['/settings/appearance', '/settings/cluster/configure'])(
     expect(screen.queryByRole('region', { name: 'Incident' })).toBeNull();
   },
 );
+
+test.each([
+  ['main_alone_cut_off', 'two_writers', false],
+  ['nobody_can_take_over', 'no_spare', false],
+  ['failover_unseen', 'paused', true],
+] as const)('below %s (%s), the note about a past failover is shown: %s', async (code, rank, isShown) => {
+  const note = { ...tookOver().verdict, level: 'protected', rank: 'none' } as const;
+  statusIs(() => mainStatus({ verdict: verdict({ code, level: 'at_risk', rank, also: [note] }) }));
+  server.use(http.get('/api/dashboard', () => HttpResponse.json(dashboard())));
+  const user = openPanel('/settings/cluster');
+  await screen.findByRole('region', { name: 'State of the cluster' });
+  expect(screen.queryByText(/took over from/) !== null).toBe(isShown);
+  expect(screen.getByRole('link', { name: /^Recovery/ })).toBeTruthy();
+  await user.click(screen.getByRole('link', { name: 'Dashboard' }));
+  await screen.findByRole('link', { name: /^Subscribers\s*12,480/ });
+  expect(screen.queryByText(/took over from/) !== null).toBe(isShown);
+});
 
 test('a secondary that is behind is no incident', async () => {
   statusIs(() => mainStatus({ verdict: verdict({ code: 'behind', level: 'at_risk', rank: 'no_spare' }) }));

@@ -85,6 +85,17 @@ test('a secondary whose main takes no writes is 2: wait, or promote, or why not'
   expect(lost({ promote: { ...promote, allowed: false, reasons: both } }).next).toContain('The copy is not complete.');
 });
 
+test('an alarm does not list the note about a past failover', () => {
+  const { verdict } = wellMain();
+  const also = [{ ...verdict, code: 'took_over', sentence: 'DC1 took over.' }];
+  const textAt = (changes: Partial<typeof verdict>): string => {
+    const facts = on(wellMain({ verdict: { ...verdict, ...changes, also } }));
+    return showStatus(facts, evaluateStatus(facts));
+  };
+  expect(textAt({})).toContain('DC1 took over.');
+  expect(textAt({ level: 'act_now', rank: 'no_writer' })).not.toContain('DC1 took over.');
+});
+
 test('the verdict of the page stands first, with what else holds; a stopped panel has none', () => {
   const { verdict } = wellMain();
   const command = { act: { code: 'copy_command' }, params: { command: 'systemctl start redis' } } as const;

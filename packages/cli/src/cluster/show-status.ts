@@ -2,7 +2,7 @@
 import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Finding } from '@proxpanel/contracts/health/verdict';
-import { isOnlyLost, verdictLevelWords } from '@proxpanel/contracts/health/verdict-levels';
+import { isOldNews, isOnlyLost, verdictLevelWords } from '@proxpanel/contracts/health/verdict-levels';
 import { bytesInWords, durationInWords, timeLeftInWords } from '@proxpanel/contracts/messages/say';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { RadiusStatus } from '@proxpanel/contracts/radius/status';
@@ -57,7 +57,8 @@ function verdictLines({ verdict }: ClusterStatus): string[] {
   const lines = [field('verdict', `${word}. ${withLocalTimes(sentence)}`)];
   if (consequence !== '') lines.push(field('', withLocalTimes(consequence)));
   lines.push(...commandLine(verdict));
-  for (const finding of also) lines.push(field('also', withLocalTimes(finding.sentence)), ...commandLine(finding));
+  for (const finding of also.filter((each) => !isOldNews(each, verdict)))
+    lines.push(field('also', withLocalTimes(finding.sentence)), ...commandLine(finding));
   return [...lines, ''];
 }
 

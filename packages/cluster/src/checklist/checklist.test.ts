@@ -6,6 +6,8 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { describe, expect, test } from 'vitest';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 import type { RouterRow } from '../ports/checklist-ports.ts';
+import { requireMembership } from '../state/membership.ts';
+import { rowOfPeer } from '../status/status-nodes.ts';
 import { readVerdict } from '../status/status-verdict.ts';
 import { membershipOf, peerOf } from '../testing/node-file.ts';
 import { NOW_MS, seenByMain, senderOfNode, mainsPositions } from '../testing/seen-cluster.ts';
@@ -177,6 +179,24 @@ test('the verdict counts what is left, and tells no false alarm of the old main'
   expect(sentence).toBe(
     'Node 2 took over from Node 1 at 2026-11-28T01:11:58Z; any outage lasted about 2 min 2 s. Recovery is not finished.',
   );
+});
+
+test('after the removal of the old main, the note names the open tasks, and a new join ends it', async () => {
+  const { context } = aNewMain();
+  await updateChecklist(context);
+  Object.assign(context, { postgresControl: { kind: null } });
+  const noteWith = (...members: [nodeId: number, joinedAgoMs: number][]) => {
+    const peers = members.map(([nodeId]) => peerOf(nodeId));
+    Object.assign(requireMembership(context.nodeFile.get()), { peers });
+    context.memory.nodeRows = members.map(([nodeId, ms]) => ({ ...rowOfPeer(peerOf(nodeId)), joined_at: ago(ms) }));
+    const verdict = readVerdict(context);
+    return [verdict, ...verdict.also].find(({ code }) => code === 'took_over')?.sentence;
+  };
+  expect(noteWith([1, 900_000], [2, 900_000], [3, 0])).toMatch(/ Recovery is not finished\.$/);
+  const tasks = / s\. Left to do: “Update DNS” and “Notify your team”\.$/;
+  expect(noteWith([2, 900_000])).toMatch(tasks);
+  expect(noteWith([2, 900_000], [3, 900_000])).toMatch(tasks);
+  expect(noteWith([2, 900_000], [3, 0])).toBeUndefined();
 });
 
 test('the old main does not warn that it is itself cut off', async () => {

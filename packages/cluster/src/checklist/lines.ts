@@ -2,7 +2,8 @@
  * Pure functions that change the lines of a checklist. A line has ended when it is marked as done, or when a person has left
  * it out. When all lines have ended, the list is closed.
  */
-import type { Checklist, ChecklistLine, Takeover } from '@proxpanel/contracts/cluster/checklist';
+import { titleOfLine, type Checklist, type ChecklistLine, type Takeover } from '@proxpanel/contracts/cluster/checklist';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { FoundLine } from '@proxpanel/failover/operations/checklist';
 
 export interface Moment {
@@ -79,4 +80,20 @@ const ORDER = ['writes', 'redis', 'dns', 'certificate', 'router', 'uploads', 'ol
 
 function inOrder(lines: readonly ChecklistLine[]): ChecklistLine[] {
   return lines.toSorted((one, other) => ORDER.indexOf(one.kind) - ORDER.indexOf(other.kind));
+}
+
+/** A sentence names at most this many lines, and only counts the others. A provider may have hundreds of routers. */
+const NAMED_LINES = 3;
+
+export function sayLines(lines: readonly ChecklistLine[]): Sentence[] {
+  const named = lines.slice(0, NAMED_LINES).map((line) => say('“{title}”', { title: sayTitle(line) }));
+  const count = lines.length - named.length;
+  return count === 0 ? named : [...named, say('{count} more', { count })];
+}
+
+/** The page has a translation of each title, with a placeholder for the name in it. */
+function sayTitle(line: ChecklistLine): Sentence {
+  const { kind, name } = line;
+  const text = titleOfLine({ kind, name: name === null ? null : '{name}' });
+  return { sentence: titleOfLine(line), said: [{ text, values: name === null ? {} : { name } }] };
 }

@@ -1,25 +1,14 @@
 /** An admin marks lines of a checklist as done, leaves them out, or opens them again. */
-import {
-  titleOfLine,
-  type Checklist,
-  type ChecklistLine,
-  type SettleLinesBody,
-} from '@proxpanel/contracts/cluster/checklist';
+import { titleOfLine, type Checklist, type SettleLinesBody } from '@proxpanel/contracts/cluster/checklist';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, inTurn, type Sentence } from '@proxpanel/contracts/messages/say';
 import { requireMembership } from '../state/membership.ts';
 import { makeEvent } from '../state/record-event.ts';
 import { changeChecklist, readChecklist } from './change-checklist.ts';
 import type { ChecklistContext } from './context.ts';
-import { withSettled } from './lines.ts';
+import { sayLines, withSettled } from './lines.ts';
 import { hasUncountedRows } from './prove-loss.ts';
 import { lookAfterFailover } from './update-checklist.ts';
-
-/**
- * The sentence of an event names at most this many lines, and only counts the others. A provider may have hundreds of
- * routers.
- */
-const NAMED_LINES = 3;
 
 /**
  * Gives lines of the checklist the state that the admin has chosen. A line that already has this state does not change: it
@@ -52,7 +41,7 @@ export async function settleLines(
     (before) => {
       const changed = before.lines.filter(({ key, state }) => body.keys.includes(key) && state !== body.state);
       if (changed.length === 0) return [];
-      const message = inTurn(sayOf(body.state, actor, namesOf(changed)), reason);
+      const message = inTurn(sayOf(body.state, actor, sayLines(changed)), reason);
       const details = { promotion_id: promotionId, keys: changed.map(({ key }) => key), state: body.state, reason };
       return [makeEvent(context, { type: 'checklist_changed', actor, nodeId, message, details })];
     },
@@ -69,19 +58,6 @@ function sayOf(state: SettleLinesBody['state'], actor: string, lines: readonly S
     case 'open':
       return say('{actor} opened {lines} again after the failover.', values);
   }
-}
-
-function namesOf(lines: readonly ChecklistLine[]): Sentence[] {
-  const named = lines.slice(0, NAMED_LINES).map((line) => say('“{title}”', { title: sayTitle(line) }));
-  const count = lines.length - named.length;
-  return count === 0 ? named : [...named, say('{count} more', { count })];
-}
-
-/** The page has a translation of each title, with a placeholder for the name in it. */
-function sayTitle(line: ChecklistLine): Sentence {
-  const { kind, name } = line;
-  const text = titleOfLine({ kind, name: name === null ? null : '{name}' });
-  return { sentence: titleOfLine(line), said: [{ text, values: name === null ? {} : { name } }] };
 }
 
 function refuse({ lines }: Checklist, { keys, state }: SettleLinesBody): void {

@@ -16,6 +16,7 @@ import type {
   VerdictFacts,
 } from '@proxpanel/failover/health/facts';
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
+import { sayLines } from '../checklist/lines.ts';
 import { awaitsOtherPaths } from '../observing/isolation-facts.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
@@ -31,7 +32,7 @@ import { formerMainOf } from '../state/absences.ts';
 import { bootMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
 import type { StatusContext } from './context.ts';
-import { configuredRole, isMainRemoved, mainPeer, otherPeers } from '../state/membership.ts';
+import { configuredRole, isMainRemoved, mainPeer, otherPeers, peerById } from '../state/membership.ts';
 import { isShutTwin, reasonOf } from '../state/change-membership.ts';
 import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { arbiterNeighbour } from './component-facts.ts';
@@ -225,6 +226,12 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
   const { takeover, lines, promotion_id: promotionId } = list;
   if (takeover.to_node_id !== membership.main_node_id) return null;
   const { heard_at: heardAt, writing_at: at } = takeover;
+  const isRemoved =
+    takeover.from_node_id !== null && (peerById(membership, takeover.from_node_id)?.status ?? 'removed') === 'removed';
+  // A new server has taken the old main's place, so the failover is history.
+  if (isRemoved && memory.nodeRows.some(({ joined_at: joinedAt }) => Date.parse(joinedAt) > Date.parse(at)))
+    return null;
+  const open = lines.filter(({ state }) => state === 'open');
   const oldMain = lines.find(({ kind }) => kind === 'old_main');
   const heardMs = memory.probes.get(takeover.from_node_id ?? 0)?.lastGoodAtMs ?? 0;
   // No server probes itself.
@@ -238,9 +245,10 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
     from: takeover.from_name,
     at: `${at.slice(0, 19)}Z`,
     withoutWritesMs: heardAt === null ? null : Math.max(0, Date.parse(at) - Date.parse(heardAt)),
-    left: lines.filter(({ state }) => state === 'open').length,
+    left: open.length,
     total: lines.length,
     awaitedNodeId: isAwaited ? takeover.from_node_id : null,
+    tasksAfterRemoval: isRemoved ? sayLines(open.filter((line) => line !== oldMain)) : [],
   };
 }
 

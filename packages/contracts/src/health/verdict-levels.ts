@@ -33,6 +33,18 @@ export function isOnlyLost({ code, level }: { readonly code: string; readonly le
   return level === 'act_now' && takesOverByItself.has(code);
 }
 
+interface Ranked {
+  readonly code: string;
+  readonly level: VerdictLevel;
+  readonly rank?: Rank | undefined;
+}
+
+/** Returns whether `finding` is the note about a past failover, below an alarm. People would take it for a part of that alarm. */
+export function isOldNews(finding: Ranked, { level, rank = 'none' }: Ranked): boolean {
+  const isAlarm = level === 'act_now' || (level === 'at_risk' && ranks.indexOf(rank) <= ranks.indexOf('no_spare'));
+  return isAlarm && finding.code === 'took_over' && finding.level === 'protected';
+}
+
 /** `changing` and `no_news` are 1: a program that waits for 0 must not go on before it is known that all is well. */
 const exitCodes: Readonly<Record<VerdictLevel, 0 | 1 | 2>> = {
   protected: 0,

@@ -154,6 +154,8 @@ export interface ChecklistFacts {
    * does not wait for it.
    */
   readonly awaitedNodeId: number | null;
+  /** The titles of the open tasks. Missing or empty: the old main is still a member. */
+  readonly tasksAfterRemoval?: readonly Sentence[];
 }
 
 export interface MainLossFacts {

@@ -162,7 +162,17 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     when: (facts) => {
       const { checklist, arbiter } = facts;
       if (checklist === null) return null;
-      const { promotionId, to, from, at, withoutWritesMs, left, total, awaitedNodeId } = checklist;
+      const {
+        promotionId,
+        to,
+        from,
+        at,
+        withoutWritesMs,
+        left,
+        total,
+        awaitedNodeId,
+        tasksAfterRemoval: things = [],
+      } = checklist;
       // With an arbiter, the old main shut its writes before its lease had ended.
       const mayWrite = awaitedNodeId !== null && arbiter === null && facts.isFormerMainOff !== true ? 1 : 0;
       return {
@@ -173,6 +183,8 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
         without_writes_ms: withoutWritesMs,
         left,
         total,
+        // Without the old main, there is nothing to recover.
+        rest: things.length === 0 ? say('Recovery is not finished.') : say('Left to do: {things}.', { things }),
         old_main_may_write: mayWrite,
         is_awaited: Number(awaitedNodeId !== null),
         is_alone: Number(facts.copies.length === 0),
@@ -184,7 +196,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     isNote: (params) => params.is_awaited === 0 || params.is_alone === 1,
     since: ({ checklist }) => checklist?.at ?? null,
     words: (params) => [
-      inTurn(sayTakeover(params), say('Recovery is not finished.')),
+      inTurn(sayTakeover(params), params.rest),
       params.old_main_may_write === 1 ? sayOldMainMayWrite(params) : null,
     ],
   }),

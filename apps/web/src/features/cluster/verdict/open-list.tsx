@@ -1,4 +1,7 @@
 import { t } from '@lingui/core/macro';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import type { Finding } from '@proxpanel/contracts/health/verdict';
+import { isOldNews } from '@proxpanel/contracts/health/verdict-levels';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from 'react-router';
 import { statusQuery } from '../../../api/cluster-status.ts';
@@ -12,7 +15,7 @@ import { pageOfFinding } from './page-of-finding.ts';
  * polls the status on every page. `ServerSign` polls only for admins. So only admins see this banner.
  */
 export function OpenList() {
-  const { data: finding = null } = useQuery({ ...statusQuery, select: openListIn, enabled: false });
+  const { data: finding = null } = useQuery({ ...statusQuery, select: shownList, enabled: false });
   const page = finding === null ? null : pageOfFinding(finding);
   if (finding === null || page === null) return null;
   return (
@@ -26,4 +29,9 @@ export function OpenList() {
       </p>
     </Banner>
   );
+}
+
+function shownList(status: ClusterStatus): Finding | null {
+  const finding = openListIn(status);
+  return finding === null || isOldNews(finding, status.verdict) ? null : finding;
 }

@@ -1,6 +1,6 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Finding, Verdict } from '@proxpanel/contracts/health/verdict';
-import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
+import { isOldNews, type VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { Info } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { Link } from 'react-router';
@@ -92,7 +92,7 @@ function Also({ verdict }: { verdict: Verdict }) {
   const { also } = verdict;
   // Paper has space for all of them.
   const most = usePrinting() ? also.length : SHOWN_ALSO;
-  const shown = also.slice(0, most).filter((finding) => !isQuoted(finding, verdict));
+  const shown = also.slice(0, most).filter((finding) => !isQuoted(finding, verdict) && !isOldNews(finding, verdict));
   if (shown.length === 0) return null;
   const more = also.length - most;
   return (
