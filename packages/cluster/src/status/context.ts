@@ -64,8 +64,11 @@ export interface StatusMemory {
   conditions: readonly Condition[];
   /** Earlier findings, which the verdict (the headline of the page) needs (docs/verdict.md). */
   readonly verdict: {
-    /** Key: the identity of a condition. Value: when this server first and last saw it (wall clock, ms). */
-    readonly seen: Map<string, { readonly firstMs: WallMs; readonly lastMs: WallMs }>;
+    /** Key: the identity of a condition. Value: when this server first and last saw it (wall clock, ms), and the term then. */
+    readonly seen: Map<
+      string,
+      { readonly firstMs: WallMs; readonly lastMs: WallMs; readonly lastTerm: number | undefined }
+    >;
     /**
      * Since when the secondary may not take over because too much of main's WAL is missing there, or nobody knows how much
      * (boot clock, ms). null: this is not so now.

@@ -57,6 +57,19 @@ test('Resume works at once, although the secondary has not heard of it yet', () 
   expect(main.verdict().code).toBe('protected');
 });
 
+test('what this server reported before a role change is shown at once when the other one reports it', () => {
+  const main = mainThatHears(null);
+  const { membership, context } = main;
+  const failover = { at: new Date(NOW_MS).toISOString(), acknowledged: false };
+  Object.assign(membership, { last_failover: failover });
+  expect(main.verdict().code).toBe('failover_unseen');
+  const term = membership.term + 1;
+  Object.assign(membership, { last_failover: null, term });
+  const said = headline({ code: 'failover_unseen', rank: 'paused', node_id: null });
+  Object.assign(context.memory.probes.get(2)?.reply ?? {}, { term, headline: said });
+  expect(main.verdict()).toMatchObject({ code: 'failover_unseen', seen_by: 2 });
+});
+
 test('a headline is shared once it has lasted, with a link in place of its command', () => {
   const main = mainThatHears(null);
   const shared = () => (main.verdict(), main.context.memory.sharedVerdict.headline);

@@ -26,7 +26,9 @@ export function showVerdict(context: StatusContext, own: Verdict, conditions: re
     return withTrueSince(context, own);
   }
   const mine = shareHeadline(first, { nodeId: membership.node_id, name: membership.display_name });
-  const others = headlinesHeard(context, membership).filter((other) => !hasEndedHere(context, other, conditions));
+  const others = headlinesHeard(context, membership).filter(
+    (other) => !hasEndedHere(context, membership.term, other, conditions),
+  );
   const chosen = chooseHeadline(mine, others);
   const firstMs = memory.verdict.seen.get(identityOf(first.code, first.node_id, first.subject))?.firstMs ?? 0;
   const lasting = context.clock.nowMs() - firstMs >= SHARE_AFTER_MS ? mine : null;
@@ -49,13 +51,21 @@ function headlinesHeard({ memory }: StatusContext, membership: Membership): Shar
   });
 }
 
-/** The other server hears a moment later of what has ended here, for example by Resume. */
-function hasEndedHere({ memory }: StatusContext, other: SharedHeadline, conditions: readonly Condition[]): boolean {
+/**
+ * The other server hears a moment later of what has ended here, for example by Resume. A finding that has disappeared with a
+ * role change has not ended: it is now the other server's to report.
+ */
+function hasEndedHere(
+  { memory }: StatusContext,
+  term: number,
+  other: SharedHeadline,
+  conditions: readonly Condition[],
+): boolean {
   const identity = identityOf(other.code, other.node_id, other.subject);
   const isTrue = conditions.some(
     (own) => identityOf(own.code, own.node_id, own.subject) === identity && own.suppressed_by === null,
   );
-  return !isTrue && memory.verdict.seen.has(identity);
+  return !isTrue && memory.verdict.seen.get(identity)?.lastTerm === term;
 }
 
 /** The page says "Protected for 2 min" or "At risk for 7 min". That time must not reach back over the opposite level. */

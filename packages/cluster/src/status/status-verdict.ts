@@ -85,13 +85,14 @@ function noticeOf(condition: Condition, _index: number, all: readonly Condition[
 function evaluate(context: StatusContext, facts: VerdictFacts): Condition[] {
   const nowMs = context.clock.nowMs();
   const { seen } = context.memory.verdict;
+  const lastTerm = context.nodeFile.get().membership?.term;
   const firstMs = (code: string, nodeId: number | null, subject: string | null): number =>
     seen.get(identityOf(code, nodeId, subject))?.firstMs ?? keptMs(context, code) ?? nowMs;
   const conditions = evaluateConditions(facts, (...identity) => new Date(firstMs(...identity)).toISOString());
   for (const { code, node_id: nodeId, subject, suppressed_by: cause } of conditions) {
     // The time under a suppression does not count: a delayed warning must not fire the moment that a clone ends.
     if (cause === null)
-      seen.set(identityOf(code, nodeId, subject), { firstMs: firstMs(code, nodeId, subject), lastMs: nowMs });
+      seen.set(identityOf(code, nodeId, subject), { firstMs: firstMs(code, nodeId, subject), lastMs: nowMs, lastTerm });
   }
   for (const [key, { lastMs }] of seen) if (nowMs - lastMs > GRACE_MS) seen.delete(key);
   context.memory.conditions = conditions;
