@@ -3,6 +3,7 @@ import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { afterEach, expect, test } from 'vitest';
 import type { Sentence } from '@proxpanel/contracts/primitives';
 import { say } from '@proxpanel/contracts/messages/say';
+import { dateText } from '../ui/format.ts';
 import { saidText, translationOf } from './said.ts';
 
 const text = '{other} has been silent for {silent_ms}.';
@@ -22,6 +23,23 @@ afterEach(() => {
 
 test('an English page shows the English sentence', () => {
   expect(saidText(silent)).toBe(silent.sentence);
+});
+
+test('counts get separators, also in a part of a sentence, but ids and ports do not', () => {
+  const rows = [say('{count} invoices', { count: 4_006 }), say('{count} payments', { count: 14_006 })];
+  const missing = say('{rows} exist only on {other}.', { rows, other: 'Node 1000' });
+  expect(missing.sentence).toBe('4006 invoices and 14006 payments exist only on Node 1000.');
+  expect(saidText(missing)).toBe('4,006 invoices and 14,006 payments exist only on Node 1000.');
+  expect(saidText(say('Port {port}, term {term}.', { port: 5_432, term: 1_200 }))).toBe('Port 5432, term 1200.');
+});
+
+test('dates in a sentence are written as everywhere on the page', () => {
+  const at = new Date(2020, 0, 5, 3, 14, 6).toISOString();
+  expect(saidText(say('Heard at {at}.', { at }))).toBe('Heard at 5 Jan 2020, 03:14:06.');
+  const expired = say('Expired on {day}.', { day: '2020-01-05' });
+  expect(saidText(expired)).toBe('Expired on 5 Jan 2020.');
+  speakArabic({ 'Expired on {day}.': 'انتهت في {day}.' });
+  expect(saidText(expired)).toContain(dateText('2020-01-05T00:00'));
 });
 
 test('an Arabic page shows the translation, with names and English words in their own direction', () => {

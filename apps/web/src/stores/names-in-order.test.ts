@@ -20,3 +20,9 @@ test('the forms of a plural still count', () => {
   const days = (count: number) => plural(count, { one: `${count} day`, other: `${count} days` });
   expect([2, 3, 11].map(days)).toEqual(['يومان', '3 أيام', '11 يومًا']);
 });
+
+test('a count gets separators, also in a plural, but an id does not', () => {
+  const count = 4_006;
+  expect(plural(count, { one: `${count} day`, other: `${count} days` })).toContain('4,006');
+  expect(t`Server ${{ number: count }}`).toContain('4006');
+});

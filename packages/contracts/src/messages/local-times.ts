@@ -6,12 +6,15 @@ const INSTANT = /\b\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z/g;
 
 /**
  * Returns the sentence with each time in the local time zone. If a time is not on the same day as `now`, its date is added.
+ *
+ * @param withDate writes such a time. The default is `2026-11-27 20:40:37`.
  */
-export function withLocalTimes(sentence: string, now: Date = new Date()): string {
+export function withLocalTimes(sentence: string, now: Date = new Date(), withDate?: (at: string) => string): string {
   return sentence.replace(INSTANT, (text) => {
     const at = new Date(text);
     const time = at.toLocaleTimeString('en-GB');
-    return at.toDateString() === now.toDateString() ? time : `${at.toLocaleDateString('en-CA')} ${time}`;
+    if (at.toDateString() === now.toDateString()) return time;
+    return withDate?.(text) ?? `${at.toLocaleDateString('en-CA')} ${time}`;
   });
 }
 

@@ -78,7 +78,7 @@ function fillIn(text: string, valueOf: (name: string) => Value | undefined): str
   return sentence + text.slice(done);
 }
 
-function inEnglish({ text, values }: SaidText): string {
+export function inEnglish({ text, values }: SaidText): string {
   return fillIn(text, (name) => values[name]);
 }
 
@@ -91,6 +91,14 @@ function inWords(name: string, value: Value): string {
   if (/(left|full_in)_ms$/.test(name)) return timeLeftInWords(value);
   if (name.endsWith('ms')) return durationInWords(value);
   return name.endsWith('bytes') ? bytesInWords(value) : String(value);
+}
+
+/**
+ * Returns whether a number with this name is a count, which the page writes as `4,006`. The English sentence keeps `4006`,
+ * because the API and the subjects of mails have it.
+ */
+export function isCount(name: string): boolean {
+  return /^(count|rows|more|waiting|prepared|days|days_left)$/.test(name);
 }
 
 /** Puts whole sentences after each other. Leaves out null and empty ones. */

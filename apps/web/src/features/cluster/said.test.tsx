@@ -14,9 +14,9 @@ const time = new Date('2026-11-28T03:14:06Z').toLocaleTimeString('en-GB');
 
 test('a sentence of the server has local times, and names can be bold', () => {
   const { container } = render(<Said of={of} boldNames />);
-  expect(container.innerHTML).toMatch(/^<b [^>]*>Tripoli DC2<\/b> has been silent since [\d-]+ [\d:]+\.$/);
+  expect(container.innerHTML).toMatch(/^<b [^>]*>Tripoli DC2<\/b> has been silent since \d+ \w+ \d{4}, [\d:]+\.$/);
   expect(container.textContent).toContain(time);
-  expect(saidText(of)).toMatch(/^"Tripoli DC2" has been silent since [\d-]+ [\d:]+\.$/);
+  expect(saidText(of)).toMatch(/^"Tripoli DC2" has been silent since \d+ \w+ \d{4}, [\d:]+\.$/);
 });
 
 test('on an Arabic page, a sentence without a translation keeps its English words in their order', () => {

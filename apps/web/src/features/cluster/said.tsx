@@ -2,10 +2,9 @@
  * Shows sentences that a server has written, in the reader's language and time zone. For the reasons of a disabled
  * button, see `blockedBy` in `api/reasons.ts`.
  */
-import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { Said as SaidParts, Sentence } from '@proxpanel/contracts/primitives';
-import { saidText, translationOf, withoutMarks } from '../../api/said.ts';
+import { englishText, saidText, translationOf, withoutMarks, withPageTimes } from '../../api/said.ts';
 import { QuotedText } from '../../ui/quoted-text.tsx';
 
 export { saidText };
@@ -29,7 +28,7 @@ export function sentenceOfEvent({ message, said }: Pick<ClusterEvent, 'message' 
 
 /** Returns a time of the server in the reader's time zone. If it is not on the same day as `now`, it has a date. */
 export function localTime(at: string | number, now: number = Date.now()): string {
-  return withLocalTimes(new Date(at).toISOString(), new Date(now));
+  return withPageTimes(new Date(at).toISOString(), new Date(now));
 }
 
 interface SaidProps {
@@ -41,7 +40,7 @@ interface SaidProps {
 /** Shows the sentence. If it has no translation, it stays English, and screen readers read it as English. */
 export function Said({ of, boldNames = false }: SaidProps) {
   const text = translationOf(of);
-  const shown = text ?? withLocalTimes(of.sentence);
+  const shown = text ?? englishText(of);
   const marked = boldNames ? <QuotedText text={shown} /> : withoutMarks(shown, of.said);
   if (text !== null) return marked;
   return (

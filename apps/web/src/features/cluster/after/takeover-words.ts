@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Checklist, Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { totalOf } from '@proxpanel/contracts/cluster/missing-rows';
 import { tallyOf } from '@proxpanel/contracts/cluster/row-tally';
-import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
+import { withPageTimes } from '../../../api/said.ts';
 import { bytesText, dateTimeText, durationText } from '../../../ui/format.ts';
 import { saidText } from '../said.tsx';
 import { rowsText } from '../table-words.ts';
@@ -22,7 +22,7 @@ export function isByPerson({ kind }: Takeover): boolean {
 export function reasonText(takeover: Takeover): string {
   const reason = takeover.reason ?? '';
   if (reason === '') return '';
-  if (isByPerson(takeover)) return withLocalTimes(reason);
+  if (isByPerson(takeover)) return withPageTimes(reason);
   // The checklist stores only the English. The cluster's reasons have no values, so that is the key of the translation.
   return saidText({ sentence: reason, said: [{ text: reason, values: {} }] });
 }

@@ -10,6 +10,7 @@ import { ClickGuard } from '../../../ui/click-guard.tsx';
 import { CommandLine, CopyButton } from '../../../ui/copy.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 import { StepHeading, StepText } from '../../../ui/step.tsx';
+import { countText } from '../../../ui/format.ts';
 import { localTime, saidText } from '../said.tsx';
 import { lineText } from '../words.ts';
 import { PanelNameForm } from './panel-name-form.tsx';
@@ -98,7 +99,7 @@ function SettleButtons({ lines, list, name }: Omit<TaskProps, 'title'> & { name?
   const [line] = lines;
   if (line === undefined || isViewer) return null;
   const [isOpen, isRow, keys] = [line.state === 'open', name !== undefined, lines.map(({ key }) => key)];
-  const done = lines.length === 1 ? t`Done` : t`All ${{ count: lines.length }} are done`;
+  const done = lines.length === 1 ? t`Done` : t`All ${{ count: countText(lines.length) }} are done`;
   const which = isRow ? <span className="sr-only">{name}</span> : null;
   return (
     <>

@@ -1,9 +1,9 @@
 /** Describes a role change in words. The page never shows the codes of the steps. */
 import { t } from '@lingui/core/macro';
-import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { Change, ChangeStepName, Operation, ShownOperation } from '@proxpanel/contracts/cluster/operations';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { SCHEDULED_REASON } from '@proxpanel/contracts/cluster/placement';
+import { withPageTimes } from '../../../api/said.ts';
 import { durationText, measuredText } from '../../../ui/format.ts';
 import { localTime, saidText, sentenceIn } from '../said.tsx';
 import { actorText } from '../words.ts';
@@ -36,7 +36,7 @@ export function begunText(operation: ShownOperation): string {
   const actor = actorText(who);
   const time = localTime(at);
   if (reason === SCHEDULED_REASON) return t`Began at ${time}, as scheduled by ${actor}`;
-  const why = said === undefined ? withLocalTimes(reason ?? '') : saidText(sentenceIn(operation, 'reason'));
+  const why = said === undefined ? withPageTimes(reason ?? '') : saidText(sentenceIn(operation, 'reason'));
   if (isWithout) {
     return why === ''
       ? t`Started by ${actor} at ${time}, without the arbiter`

@@ -38,6 +38,16 @@ test('shows switches, numbers and times with an offset as such', () => {
   ]);
 });
 
+test('counts have separators, and dates have one form in any column', () => {
+  const row = { port_limit: '4006', day: '2027-01-05', seen: '2027-02-01 12:00:00+02', code: '2027-01-05' };
+  expect(wordsOf('tickets', row).map((line) => line.replace(/^.*?: /, ''))).toEqual([
+    '4,006',
+    '5 Jan 2027',
+    dateTimeText('2027-02-01T10:00:00Z'),
+    '“2027-01-05”',
+  ]);
+});
+
 test('an invoice has its number and amount, and a table that the panel does not know keeps its values', () => {
   const invoice = { id: '12', subscriber_id: '7', subscriber_name: 'omar', amount_minor: '2500', status: 'paid' };
   expect(wordsOf('invoices', invoice)).toEqual(['Number: INV-000012', 'Amount: $25.00', 'Status: paid']);

@@ -9,7 +9,7 @@ import {
 } from '@proxpanel/contracts/cluster/lost-rows';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { languageNames } from '../../../stores/language.ts';
-import { dateTimeText, moneyText } from '../../../ui/format.ts';
+import { countText, dateText, dateTimeText, moneyText } from '../../../ui/format.ts';
 import { valueText } from '../../change-text.ts';
 import { fieldWord, secretWord } from '../../field-words.ts';
 import { nasTypeWords } from '../../nas-type-words.ts';
@@ -105,6 +105,9 @@ function fieldOf(table: string, column: string): string | undefined {
   return INTERNAL.has(column) ? undefined : fieldOfColumn(column);
 }
 
+/** As PostgreSQL writes a `timestamptz`. */
+const ZONED_TIME = /^[\d-]{10} [\d:.]{8,}[+-][\d:]+$/;
+
 /** Converts PostgreSQL's text of a time. null: it is none, such as `infinity`. */
 export function isoTime(text: string): string | null {
   const iso = text.replace(' ', 'T').replace(/([+-]\d\d)$/, '$1:00');
@@ -143,9 +146,12 @@ export function cellText(row: RowValues, column: string, words: RowWords, field 
   if (field === 'fixed_ip' || field === 'coa_address') return bareAddress(text);
   const word = wordsFor(field)?.[text];
   if (word !== undefined) return word;
-  if (/(^|_)(id|kbps|bytes|minor|value|limit|ports?|days?|seconds)$/.test(field) && /^-?\d{1,15}$/.test(text))
+  const isNumber = /^-?\d{1,15}$/.test(text);
+  if (isNumber && /(^|_)(value|limit|days|seconds|count)$/.test(field)) return countText(Number(text));
+  if (isNumber && /(^|_)(id|kbps|bytes|minor|ports?|day)$/.test(field))
     return field.endsWith('_minor') ? moneyText(Number(text), words.currency) : valueText(field, Number(text));
-  const time = /_at$|_valid_from$/.test(field) ? isoTime(text) : null;
+  if (/(^|_)(day|date)$/.test(field) && /^\d{4}-\d\d-\d\d$/.test(text)) return dateText(`${text}T00:00`);
+  const time = /_at$|_valid_from$/.test(field) || ZONED_TIME.test(text) ? isoTime(text) : null;
   return time === null ? valueText(field, text) : dateTimeText(time);
 }
 

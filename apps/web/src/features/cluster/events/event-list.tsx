@@ -11,6 +11,7 @@ import { Failure } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Skeleton, Skeletons, useSkeleton } from '../../../ui/skeleton.tsx';
+import { countText } from '../../../ui/format.ts';
 import { addressOf, chosenText, filtersOf, viewOf, type EventView } from './event-address.ts';
 import { EventExport, EventFilters } from './event-filters.tsx';
 import { daysOf, rowsOf } from './timeline-rows.ts';
@@ -128,7 +129,7 @@ function NewEvents({ count, busy, onShow }: { count: number; busy: boolean; onSh
           onClick={onShow}
         >
           <ArrowUp aria-hidden="true" className="size-4" />
-          {t`${count} new`}
+          {t`${{ count: countText(count) }} new`}
         </Button>
       )}
     </div>

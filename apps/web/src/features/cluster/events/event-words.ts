@@ -1,9 +1,9 @@
 /** Words for what an event's details contain. The sentence itself comes from the server. */
 import { t } from '@lingui/core/macro';
 import type { ClusterEvent, EventGroup } from '@proxpanel/contracts/cluster/events';
-import { withLocalTimes } from '@proxpanel/contracts/messages/local-times';
 import type { EventType, Severity } from '@proxpanel/contracts/roles';
-import { bytesText, measuredText, wordText } from '../../../ui/format.ts';
+import { withPageTimes } from '../../../api/said.ts';
+import { bytesText, countText, measuredText, wordText } from '../../../ui/format.ts';
 import { listText } from '../words.ts';
 
 export function groupText(group: EventGroup): string {
@@ -127,9 +127,10 @@ function valueText(key: string, value: unknown): string {
   if (typeof value === 'boolean') return value ? t`yes` : t`no`;
   if (typeof value === 'number') {
     if (key.endsWith('_ms')) return measuredText(value);
+    if (/(^|_)(rows|count)(_|$)/.test(key)) return countText(value);
     return /(^|_)bytes(_|$)/.test(key) ? bytesText(value) : String(value);
   }
-  if (typeof value === 'string') return withLocalTimes(value);
+  if (typeof value === 'string') return withPageTimes(value);
   // The codes of reasons are words with underscores.
   if (key === 'reasons' && Array.isArray(value)) return listText(value.map((code) => wordText(String(code))));
   if (Array.isArray(value)) return listText(value.map((part) => valueText('', part)));

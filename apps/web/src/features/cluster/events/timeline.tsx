@@ -4,6 +4,7 @@ import type { Severity } from '@proxpanel/contracts/roles';
 import { Activity, ArrowLeftRight, ChevronDown, Server, SlidersHorizontal, type LucideIcon } from 'lucide-react';
 import { useId, useState } from 'react';
 import { ownOrder } from '../../../stores/language.ts';
+import { countText } from '../../../ui/format.ts';
 import { Said, sentenceOfEvent } from '../said.tsx';
 import { actorText } from '../words.ts';
 import { RowDetails } from './event-details.tsx';
@@ -85,7 +86,7 @@ function Row({ row, names }: { row: TimelineRow; names: ReadonlyMap<number, stri
         <span className="min-w-0 break-words max-md:order-4 max-md:col-span-2 max-md:col-start-2">
           <Said of={sentenceOfEvent(head)} boldNames />
           {events.length > 1 ? (
-            <span className="text-sm text-muted"> {t`${{ count: events.length }} events`}</span>
+            <span className="text-sm text-muted"> {t`${{ count: countText(events.length) }} events`}</span>
           ) : null}
         </span>
         <span className="flex flex-wrap items-center gap-x-2 text-sm text-muted max-md:order-5 max-md:col-start-2 md:max-w-90 md:justify-end">

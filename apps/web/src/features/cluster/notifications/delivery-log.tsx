@@ -5,7 +5,7 @@ import { notLoaded } from '../../../api/not-loaded.ts';
 import { useDeliveries } from '../../../api/notifications.ts';
 import { ActRow } from '../../../ui/act-row.tsx';
 import { Badge } from '../../../ui/badge.tsx';
-import { dateTimeText, exactTimeText } from '../../../ui/format.ts';
+import { countText, dateTimeText, exactTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Said } from '../said.tsx';
 
@@ -27,7 +27,7 @@ export function DeliveryLog() {
   );
   return (
     <ActRow title={t`Delivery log`} details={list}>
-      {count === 0 ? t`All delivered` : <Badge tone="warn">{t`Not delivered: ${count}`}</Badge>}
+      {count === 0 ? t`All delivered` : <Badge tone="warn">{t`Not delivered: ${{ count: countText(count) }}`}</Badge>}
     </ActRow>
   );
 }
