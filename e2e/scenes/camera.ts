@@ -109,7 +109,7 @@ export async function photograph(cluster: SceneCluster, scene: Scene, output: Ou
 async function openView(page: Page, cluster: SceneCluster, view: View): Promise<void> {
   await waitUntilDrawn(page, cluster.signal);
   await view.open(page, cluster);
-  await page.waitForFunction(`document.querySelector('[aria-busy="true"]') === null`);
+  await page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
   // Otherwise a button under the pointer is highlighted.
   await page.mouse.move(0, 0);
 }
