@@ -7,7 +7,7 @@ import { failoverReady } from '../testing/change-fixtures.ts';
 import { pathEnd } from '../testing/figure-fixtures.ts';
 import { agoIso, allowed, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { switchover } from '../testing/operation-fixtures.ts';
-import { dashboard, me } from '../testing/panel-fixtures.ts';
+import { closedWrites, dashboard, me } from '../testing/panel-fixtures.ts';
 import { openPanel, server, serveInTests, statusIs } from '../testing/panel.tsx';
 import { tookOver } from '../testing/scenes.ts';
 import { mainStatus, secondaryStatus, standaloneStatus, verdict } from '../testing/status-fixtures.ts';
@@ -114,12 +114,18 @@ test('the Overview announces a scheduled switchover, and does not say that an ad
 });
 
 test.each([
-  [1, true],
-  [25, false],
-])('%i hours after a join, the note on main’s accounts is shown: %s', async (hours, isShown) => {
+  [1, 'secondary', true],
+  [25, 'secondary', false],
+  [1, 'main', false],
+])('%i hours after its join, a %s shows the note on main’s accounts: %s', async (hours, role, isShown) => {
   statusIs(() => secondaryStatus());
   const since = new Date(Date.now() - hours * 3_600_000).toISOString();
-  server.use(http.get('/api/auth/me', () => HttpResponse.json({ ...me('admin'), accounts_from_main_since: since })));
+  const joined = {
+    ...me('admin'),
+    ...(role === 'main' ? {} : { writes: closedWrites }),
+    accounts_from_main_since: since,
+  };
+  server.use(http.get('/api/auth/me', () => HttpResponse.json(joined)));
   openPanel('/settings/appearance');
   await screen.findByRole('button', { name: 'Sign out' });
   expect(screen.queryByText(/uses its accounts and passwords/) !== null).toBe(isShown);

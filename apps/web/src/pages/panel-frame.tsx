@@ -143,9 +143,11 @@ function Head({ me, isClusterTab }: { me: MeReply | null; isClusterTab: boolean 
 
 function SignedIn({ me }: { me: MeReply }) {
   const signOut = useSignOut();
+  // Once this server is main, the accounts are its own.
+  const joinedAt = me.writes.main_url === null ? null : me.accounts_from_main_since;
   return (
     <div className="flex flex-col gap-3">
-      {me.accounts_from_main_since === null ? null : <AccountsNote since={me.accounts_from_main_since} />}
+      {joinedAt === null ? null : <AccountsNote since={joinedAt} />}
       <p className="px-2.5 text-sm">
         <bdi className="font-medium">{me.user.username}</bdi> <Badge>{userRoleText(me.user.role)}</Badge>
       </p>
