@@ -29,7 +29,7 @@ const CLIPS = [
   // The first screen of a phone.
   { names: /-360-/, clip: { x: 0, y: 0, width: 360, height: 780 } },
   // Without the charts, which take an hour to fill.
-  { names: /^(protected|held)-/, clip: { x: 0, y: 0, width: 1_280, height: 560 } },
+  { names: /^(protected|held)-/, clip: { x: 0, y: 0, width: 1_280, height: 602 } },
   // Only the progress: the new server gets its RADIUS after the copy.
   { names: /^cloning-/, clip: { x: 232, y: 0, width: 1_017, height: 232 } },
 ] as const;
