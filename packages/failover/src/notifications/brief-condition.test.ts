@@ -24,10 +24,9 @@ const ALERTS = Object.values(CASES)
   .filter(({ severity }) => severity !== 'info');
 
 const ACTS_OF_BUTTON: Readonly<Record<string, readonly string[]>> = {
-  // During a pause, the page's text advises the promotion, and no button is primary.
-  'Promote to Main': ['promote', 'end_hold'],
+  'Promote to Main': ['promote'],
   'Pause failover': ['pause'],
-  Resume: ['acknowledge_failover'],
+  Resume: ['acknowledge_failover', 'end_hold'],
   Repair: ['compare'],
 };
 
@@ -41,7 +40,7 @@ test.each(ALERTS)('$code has all names, and advises only the button of the page'
 test.each([
   ['switched_off', 'If Beirut is off, press “Promote to Main” on Tripoli.'],
   ['flapping', 'If Beirut is off, press “Resume” on Tripoli.'],
-  ['hold', 'If Beirut is off, press “Promote to Main” on Tripoli.'],
+  ['hold', 'If Beirut is off, press “Resume” on Tripoli.'],
   ['other_is_ahead', 'Check Beirut.'],
   ['no_witness', 'Check Beirut.'],
   ['stale', 'Check Beirut.'],

@@ -33,7 +33,8 @@ const mainLost: Wording = (names, condition) => ({
 });
 
 function actionAfterLoss(names: Names, { code, act }: Condition): Sentence {
-  if (act?.code === 'acknowledge_failover') return say('If {main} is off, press “Resume” on {self}.', names);
+  if (act?.code === 'acknowledge_failover' || act?.code === 'end_hold')
+    return say('If {main} is off, press “Resume” on {self}.', names);
   // Other obstacles mean that a promotion may lose data, or that another server should go first.
   if (code !== 'main_lost_by_hand') return sayCheck(names.main);
   return say('If {main} is off, press “Promote to Main” on {self}.', names);
