@@ -31,3 +31,11 @@ test('amounts have the units of the forms', () => {
     'Daily quota: 1.4 GB',
   ]);
 });
+
+test('counts have separators, and ids and ports have none', () => {
+  expect(changeTexts({ added: 4_006, coa_port: [1_700, 3_799], subscriber_id: 60_090 })).toEqual([
+    'New: 4,006',
+    'CoA port: 1700 → 3799',
+    'Subscriber id: 60090',
+  ]);
+});

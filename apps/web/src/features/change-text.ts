@@ -1,11 +1,14 @@
 /** Converts the changes of an audit row, or of a row of an old main, into readable text. */
 import { t } from '@lingui/core/macro';
 import { leftToRight } from '../stores/language.ts';
-import { bytesText, dateTimeText, moneyText, speedText } from '../ui/format.ts';
+import { bytesText, countText, dateTimeText, moneyText, speedText } from '../ui/format.ts';
 import { typedText } from '../ui/typed-text.ts';
 import { fieldWord, secretWord, valueWord } from './field-words.ts';
 
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+
+/** Not ids or ports, which get no separators. */
+const COUNT = /(^|_)(value|limit|days|seconds|count|added|updated|rows_to_delete)$/;
 
 const isEmpty = (value: unknown): boolean => value === null || value === undefined || value === '';
 
@@ -15,6 +18,7 @@ export function valueText(field: string, value: unknown): string {
   if (typeof value === 'number') {
     if (field.endsWith('_kbps')) return speedText(value);
     if (field.endsWith('_bytes')) return bytesText(value);
+    if (COUNT.test(field)) return countText(value);
     // The entry does not say which currency the panel had then.
     if (field.endsWith('_minor')) return moneyText(value, '');
   }

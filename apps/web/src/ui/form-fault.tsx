@@ -24,7 +24,7 @@ export function FormFault({ fault }: { fault: ShownFault | null }) {
 function ReadOnlyNotice({ sentence, original, mainServer }: ShownFault) {
   return (
     <Banner tone="info" role="status">
-      <p>{t`This server is a copy and takes no changes now; nothing was saved. (${sentence})`}</p>
+      <p>{t`Nothing was saved. ${sentence}`}</p>
       <Original text={original} />
       {mainServer === null ? (
         <p>{t`Make the change on the main server.`}</p>

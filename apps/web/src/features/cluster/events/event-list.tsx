@@ -3,7 +3,6 @@ import { matchesFilters, type ClusterEvent, type EventFilters as Filters } from 
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { ArrowUp } from 'lucide-react';
 import { useRef } from 'react';
-import { useSearchParams } from 'react-router';
 import { useEventPages } from '../../../api/cluster-history.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { sentenceOf } from '../../../api/errors.ts';
@@ -12,6 +11,7 @@ import { Button } from '../../../ui/button.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Skeleton, Skeletons, useSkeleton } from '../../../ui/skeleton.tsx';
 import { countText } from '../../../ui/format.ts';
+import { useAddress } from '../../../ui/use-address.ts';
 import { addressOf, chosenText, filtersOf, viewOf, type EventView } from './event-address.ts';
 import { EventExport, EventFilters } from './event-filters.tsx';
 import { daysOf, rowsOf } from './timeline-rows.ts';
@@ -28,7 +28,7 @@ function countNew(shown: readonly ClusterEvent[], hasMore: boolean, status: Clus
 
 /** Everything that has happened in the cluster, the newest first. The filters are kept in the page's address. */
 export function EventList({ status }: { status: ClusterStatus }) {
-  const [address, setAddress] = useSearchParams();
+  const [address, changeAddress] = useAddress();
   const view = viewOf(address);
   const filters = filtersOf(view);
   const list = useEventPages(filters);
@@ -40,8 +40,7 @@ export function EventList({ status }: { status: ClusterStatus }) {
   const isComplete = pages.every((page) => page.complete);
   const newCount = list.isSuccess && !list.isPlaceholderData ? countNew(events, list.hasNextPage, status, filters) : 0;
   const change = (part: EventView): void => {
-    // Replace the address. Otherwise each typed letter would add an entry to the browser's history.
-    setAddress(addressOf({ ...view, ...part }), { replace: true });
+    changeAddress((now) => addressOf({ ...viewOf(now), ...part }));
   };
   return (
     <div ref={top} className="flex scroll-mt-4 flex-col gap-3">
@@ -75,7 +74,7 @@ export function EventList({ status }: { status: ClusterStatus }) {
           <Nothing
             chosen={chosenText(view, names)}
             onShowAll={() => {
-              setAddress({}, { replace: true });
+              changeAddress(() => new URLSearchParams());
             }}
           />
         ) : null}

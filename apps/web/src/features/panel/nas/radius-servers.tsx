@@ -7,7 +7,7 @@ import { usePolledStatus } from '../../../api/cluster-status.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
-import { bytesText, durationText } from '../../../ui/format.ts';
+import { bytesText, countText, durationText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { radiusWords } from '../../radius-words.ts';
@@ -75,7 +75,7 @@ function Spool({ radius }: { radius: RadiusStatus | null }) {
     <span className="inline-flex flex-wrap items-center gap-2">
       {bytes === 0 ? t`Empty` : t`${{ size: bytesText(bytes) }}, waiting for ${{ age: durationText(ageMs) }}`}
       {radius.is_spool_late ? <Badge tone="warn">{t`Late`}</Badge> : null}
-      {count > 0 ? <Badge tone="warn">{t`Records set aside: ${count}`}</Badge> : null}
+      {count > 0 ? <Badge tone="warn">{t`Records set aside: ${{ count: countText(count) }}`}</Badge> : null}
     </span>
   );
 }
