@@ -14,6 +14,7 @@ import {
   containingByIndex,
   countSearched,
   matchingAddress,
+  MAX_SCANNED_LENGTH,
   MAX_SCANNED_ROWS,
   NAME,
   scanIndexForPage,
@@ -178,7 +179,8 @@ export async function listSubscribers(db: Db, query: ListSubscribersQuery, owner
     const [ids, matches] = await Promise.all([idsAlong(db, order, all, wanted), counted]);
     return { ...(await readPage(db, query, order, ids)), matches };
   }
-  const met = search.length < TRIGRAM ? null : await walk(db, page, owner, limits);
+  const met =
+    search.length < TRIGRAM || search.length > MAX_SCANNED_LENGTH ? null : await walk(db, page, owner, limits);
   if (met !== null) {
     const counted = countSearched(db, { search, parts: allOf(parts), most: COUNTED + 1 });
     const [found, count] = await Promise.all([readPage(db, query, order, met), counted]);

@@ -143,6 +143,9 @@ export async function collectMatches(db: Db, { search, sort, parts, order, wante
  */
 export const MAX_SCANNED_ROWS = 30_000;
 
+/** A longer text is nearly a whole name. Too few rows match it for a page, so reading them in order would be in vain. */
+export const MAX_SCANNED_LENGTH = 12;
+
 interface Walk {
   readonly order: Order;
   /**
