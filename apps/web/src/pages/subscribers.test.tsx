@@ -161,7 +161,7 @@ test('filters, order and search stand in the address, are asked for, and can be 
   await user.click(screen.getByRole('button', { name: /^User name/ }));
   await waitFor(() => {
     expect(shownAddress()).toBe(
-      '/subscribers?state=expired&sort=username&service_id=1&search=ami&reseller_id=5&descending=true',
+      '/subscribers?search=ami&sort=username&descending=true&state=expired&service_id=1&reseller_id=5',
     );
   });
   expect(screen.getByRole('link', { name: 'Export as CSV' }).getAttribute('href')).toBe(
@@ -242,7 +242,7 @@ test('a subscriber’s own page shows what was used by day as figures, and remov
       .getAllByRole('row')
       .map((row) => row.textContent),
   ).toEqual(['DayDownloadUpload', '22 Nov 202652.4 MB0 B', '21 Nov 20261.4 GB20.0 MB']);
-  expect(screen.getByText('Used since 2026-11-05').nextSibling?.textContent).toBe('1.5 GB of 1.0 GB');
+  expect(screen.getByText('Used since 5 Nov 2026').nextSibling?.textContent).toBe('1.5 GB of 1.0 GB');
   expect(screen.getByText('slow, because a quota is used up')).toBeTruthy();
   await screen.findByText(/quotas apply at once on routers with Disconnect and CoA/);
   expect(within(screen.getByRole('region', { name: 'Account' })).getByText('online')).toBeTruthy();

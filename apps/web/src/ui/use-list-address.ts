@@ -18,20 +18,24 @@ export type ViewShape<View> = { readonly [Name in keyof View]-?: z.ZodType<View[
 /** An invalid parameter is ignored. The address has only what differs from `plain`. */
 export function useListAddress<View extends object>(shape: ViewShape<View>, plain: View): ListAddress<View> {
   const [address, changeAddress] = useAddress();
-  const view = { ...plain };
-  for (const name of Object.keys(shape) as (keyof View & string)[]) {
-    const text = address.get(name);
-    const value = text === null ? undefined : shape[name].safeParse(text).data;
-    if (value !== undefined) view[name] = value;
-  }
+  const viewOf = (parameters: URLSearchParams): View => {
+    const view = { ...plain };
+    for (const name of Object.keys(shape) as (keyof View & string)[]) {
+      const text = parameters.get(name);
+      const value = text === null ? undefined : shape[name].safeParse(text).data;
+      if (value !== undefined) view[name] = value;
+    }
+    return view;
+  };
+  const addressOf = (view: object): URLSearchParams => {
+    const given = Object.entries(view as Record<string, string | number | boolean | undefined>).filter(
+      ([name, value]) => value !== undefined && value !== '' && value !== plain[name as keyof View],
+    );
+    return new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
+  };
+  const view = viewOf(address);
   const change = (changed: ViewChange<View>): void => {
-    changeAddress((next) => {
-      for (const [name, value] of Object.entries(changed as Record<string, string | number | boolean | undefined>)) {
-        if (value === undefined || value === '' || value === plain[name as keyof View]) next.delete(name);
-        else next.set(name, String(value));
-      }
-      return next;
-    });
+    changeAddress((now) => addressOf({ ...viewOf(now), ...changed }));
   };
   return { view, change, pages: useCursorPages(JSON.stringify(view)) };
 }

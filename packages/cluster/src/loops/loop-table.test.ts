@@ -46,7 +46,7 @@ test('a resting loop wakes when its role begins, and ticks once more after its e
 test('a prepared database is prepared again as soon as it has come back', async () => {
   await using server = await aServerInMemory();
   const { context, clock, outside } = server;
-  const prepare = vi.fn(() => Promise.resolve());
+  const prepare = vi.fn(() => Promise.resolve('done' as const));
   outside.seeDatabase('writable');
   const running = startLoops(context, ['prepare'], { prepare });
   await clock.runFor(2_000);
