@@ -209,6 +209,6 @@ test('on the secondary, a phone number leads to the state, the invoices and the 
     /^\ufeffnumber,.*\r\nINV-\d+,\d+,c1043,.*,25\.00,.*\r\n$/,
   );
   await page.getByRole('link', { name: 'Who changed this?' }).click();
-  await expect(page.getByRole('row', { name: 'Disabled subscriber c1043' })).toContainText('admin');
+  await expect(page.getByRole('row').filter({ hasText: 'Disabled subscriber c1043' })).toContainText('admin');
   await expectAccessible(page, 'the audit log of one record');
 });

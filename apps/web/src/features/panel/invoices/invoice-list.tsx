@@ -86,6 +86,7 @@ function Filters({ view, change }: ListAddress<View>) {
       />
       <TextFilter
         label={t`Number`}
+        dir="ltr"
         placeholder="INV-000042"
         error={isMistyped(view.number) ? t`An invoice number looks like INV-000042 or 42.` : undefined}
         value={view.number}
