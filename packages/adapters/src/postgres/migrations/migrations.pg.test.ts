@@ -148,6 +148,7 @@ test('an aborted slow migration ends in PostgreSQL too', async () => {
   await using old = await startPostgres();
   await using connections = connect(old);
   await migrateTo(connections, '0030_invoice_service');
+  // The fault: a build that outlasts the test, unless it is ended.
   await old.query(`${LARGE_TABLES};
     CREATE FUNCTION linger() RETURNS event_trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM pg_sleep(250); END $$;
     CREATE EVENT TRIGGER linger ON ddl_command_end WHEN TAG IN ('CREATE INDEX') EXECUTE FUNCTION linger()`);

@@ -16,8 +16,5 @@ export const allOf = (parts: readonly Condition[]): RawBuilder<SqlBool> =>
 export const anyOf = (parts: readonly Condition[]): RawBuilder<SqlBool> =>
   parts.length === 0 ? sql`false` : joined(parts, 'OR');
 
-/** In a search text, `_` and `%` are ordinary characters. */
-export const escapeLike = (text: string): string => text.replace(/[\\%_]/g, '\\$&');
-
 /** An empty parameter, as an HTML form sends it, filters nothing. */
 export const isGiven = (text: string | undefined): text is string => text !== undefined && text !== '';

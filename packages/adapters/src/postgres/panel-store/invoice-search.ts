@@ -7,10 +7,11 @@ import {
   type ListInvoicesQuery,
 } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf, type Invoice, type PageQuery } from '@proxpanel/contracts/panel/records';
+import { escapeLike } from '../connections/escape-like.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { INVOICE_NAME } from '../migrations/search-indexes.ts';
 import { withinDays } from './business-calendar.ts';
-import { allOf, anyOf, escapeLike, isGiven, type Condition } from './conditions.ts';
+import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
 import { readNewestFirst } from './newest-first.ts';
 import { conditions } from './subscriber-queries.ts';
 

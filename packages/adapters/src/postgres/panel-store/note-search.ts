@@ -1,8 +1,9 @@
 /** Searches subscribers' notes, which hold a person's name and phone number (docs/panel.md#finding-a-subscriber). */
 import { sql, type RawBuilder, type SqlBool } from 'kysely';
+import { escapeLike } from '../connections/escape-like.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { noteKey } from '../migrations/search-indexes.ts';
-import { allOf, anyOf, escapeLike, type Condition } from './conditions.ts';
+import { allOf, anyOf, type Condition } from './conditions.ts';
 import { containingByIndex, TRIGRAM } from './subscriber-search.ts';
 
 const PHONE_NUMBER = /^[+(]*\d[\d\s\p{Pd}./()]{5,}$/u;
@@ -16,6 +17,7 @@ function wordsOf(search: string): string[] {
   return [/^\(?(?:\+|00)/.test(search) ? digits.slice(-LOCAL_DIGITS) : digits.replace(/^0/, '')];
 }
 
+/** The index's own expression, so that a word is normalised exactly like a note. A parameter replaces each placeholder. */
 function keyOfWord(word: string): RawBuilder<string> {
   const [first = '', ...rest] = noteKey('\0').split('\0');
   return sql`${sql.raw(first)}${sql.join(

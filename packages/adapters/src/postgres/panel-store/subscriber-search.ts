@@ -8,9 +8,10 @@
 import { sql, type Expression, type RawBuilder, type SqlBool } from 'kysely';
 import type { ListSubscribersQuery } from '@proxpanel/contracts/panel/subscribers';
 import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
+import { escapeLike } from '../connections/escape-like.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from '../connections/before-migration.ts';
-import { anyOf, escapeLike } from './conditions.ts';
+import { anyOf } from './conditions.ts';
 
 type Db = DatabasePool['db'];
 

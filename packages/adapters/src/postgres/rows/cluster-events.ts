@@ -15,6 +15,7 @@ import { eventTypeSchema, type EventType } from '@proxpanel/contracts/roles';
 import type { Tables } from '../connections/tables.ts';
 import { storedJson } from './stored-json.ts';
 import { searchTexts } from '@proxpanel/contracts/values/text';
+import { escapeLike } from '../connections/escape-like.ts';
 
 type Condition = RawBuilder<SqlBool>;
 
@@ -72,7 +73,7 @@ function conditionsOf({ type, group, severity, node, actor = '', from, to, q = '
   if (to !== undefined) conditions.push(sql`at < ${to}::timestamptz`);
   if (q !== '') {
     // `_` and `%` are letters that a person searches for, not wild cards.
-    const texts = searchTexts(q).map((text) => `%${text.replace(/[\\%_]/g, '\\$&')}%`);
+    const texts = searchTexts(q).map((text) => `%${escapeLike(text)}%`);
     conditions.push(sql`(message ILIKE ANY (${texts}::text[]) OR actor ILIKE ANY (${texts}::text[]))`);
   }
   return conditions;
