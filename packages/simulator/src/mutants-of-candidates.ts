@@ -5,19 +5,23 @@ export const MUTANTS_OF_CANDIDATES: Readonly<Record<string, Mutant>> = {
   switched_off: {
     what: 'safety.md#becoming-main: a server takes over although automatic failover is switched off',
     scenario: null,
-    edits: [failover('blockers/own-blockers.ts', 'when(!policy.autoFailover,', 'when(!policy,')],
+    edits: [failover('blockers/own-blockers.ts', "offOrPausedRow('switched_off'),", '')],
   },
   hold: {
     what: 'safety.md#becoming-main: a server takes over during a hold',
     scenario: null,
     edits: [
-      failover('blockers/own-blockers.ts', 'hold !== null && hold.wallUntilMs > wallMs', 'hold !== null && wallMs < 0'),
+      failover(
+        'blockers/off-or-paused.ts',
+        'hold !== null && hold.wallUntilMs > wallMs',
+        'hold !== null && wallMs < 0',
+      ),
     ],
   },
   flapping: {
     what: 'safety.md#becoming-main: a second failover does not wait for an admin',
     scenario: null,
-    edits: [failover('blockers/own-blockers.ts', 'FLAP_WINDOW_MS = 3_600_000', 'FLAP_WINDOW_MS = 0')],
+    edits: [failover('blockers/off-or-paused.ts', 'FLAP_WINDOW_MS = 3_600_000', 'FLAP_WINDOW_MS = 0')],
   },
   other_version: {
     what: 'safety.md#becoming-main: a server takes over from a main of an incompatible version',

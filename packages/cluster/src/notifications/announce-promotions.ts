@@ -6,7 +6,7 @@ import type { Channel } from '@proxpanel/contracts/cluster/notifications';
 import { SCHEDULED_REASON, SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
 import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { saidSchema } from '@proxpanel/contracts/primitives';
-import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/own-blockers';
+import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/off-or-paused';
 import { afterFailover, afterShutdown, afterSwitchover, isOpen } from '@proxpanel/failover/notifications/incident';
 import { MAX_NOTIFICATION_AGE_MS } from '@proxpanel/failover/notifications/outbox';
 import { ownPromotions } from '../observing/promotions.ts';

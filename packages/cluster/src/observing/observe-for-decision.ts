@@ -25,6 +25,7 @@ import type { Handover } from '../ports/handover-schema.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { arbitersEndOf, mainsEndOf } from './note-mains-end.ts';
 import { receiverStreams } from './observe-replication.ts';
+import { pausesOf } from './off-or-paused.ts';
 import { pauseEndedMs } from './pause-end.ts';
 import { replayFacts } from './replay-remedy.ts';
 import { isolationFacts } from './isolation-facts.ts';
@@ -81,7 +82,7 @@ export function policyOf(context: ObservingContext, membership: Membership): Pol
 
 function selfFacts(context: ObservingContext, membership: Membership): SelfFacts {
   const { join_script: script } = context.nodeFile.get();
-  const { hold, last_failover: last, handover, own_end: ownEnd } = membership;
+  const { handover, own_end: ownEnd } = membership;
   const lease = context.memory.lease;
   return {
     nodeId: membership.node_id,
@@ -101,8 +102,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     gateOpen: context.roles.view().gateShutBy === null,
     promisedUntilMs: promisedUntilMs(context, membership),
     handover: handoverFacts(context, handover),
-    hold: hold === null ? null : { wallUntilMs: Date.parse(hold.until), actor: hold.actor, reason: hold.reason },
-    lastFailover: last === null ? null : { wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged },
+    ...pausesOf(membership),
     pauseEndedMs: pauseEndedMs(context, membership),
     overridden: isArbiterOverridden(membership) && membership.main_node_id === membership.node_id,
     lease: lease === null ? null : { renewedMs: lease.renewedMs, ttlMs: lease.ttlMs, lost: lease.lost },

@@ -1,14 +1,12 @@
 /** The end of a pause of automatic failover, from which main's silence is counted anew (docs/safety.md#silence). */
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
 import type { BootMs } from '../ports/clocks.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { ObservingContext } from './context.ts';
+import { findOffOrPaused } from './off-or-paused.ts';
 
-function isPaused({ clock }: ObservingContext, { hold, last_failover: last }: Membership): boolean {
-  const failover = last && { wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged };
-  return isInForce(hold, clock.nowMs()) || isFlapping(failover, clock.nowMs());
+function isPaused({ clock }: ObservingContext, membership: Membership): boolean {
+  return findOffOrPaused(membership, clock.nowMs()).some(({ code }) => code !== 'switched_off');
 }
 
 /** A pause that has ended since the last decision ends now, even if this panel has hung meanwhile. */

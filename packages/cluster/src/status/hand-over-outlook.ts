@@ -8,6 +8,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { whyOff } from '@proxpanel/failover/blockers/off-or-paused';
 import { sayOtherTextOrder } from '@proxpanel/failover/health/collation';
 
 export interface HandOverMember extends Pick<ParityFacts, 'switchover_obstacle'> {
@@ -40,7 +41,8 @@ function holdsBack({ severity, code, params: { checks } }: Condition): boolean {
 
 /** Returns a reason that holds until an admin changes the set-up. */
 export function findLastingObstacle({ members, settings }: HandOverFacts): Sentence | null {
-  if (!settings.auto_failover) return say('Automatic failover is switched off.');
+  const [off] = whyOff(settings.auto_failover);
+  if (off !== undefined) return inTurn(off);
   const main = members.find(({ isMain }) => isMain);
   if (main?.switchover_obstacle !== undefined) return quoteServer(main.name, main.switchover_obstacle);
   const others = members.filter((member) => member !== main);

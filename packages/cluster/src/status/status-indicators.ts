@@ -1,7 +1,4 @@
-/**
- * Returns the indicators of the admin's runbook for each secondary (docs/guide/main-is-lost.md). If an indicator shows a
- * problem, the admin must find the cause before a failover.
- */
+/** Returns each secondary's indicators for the Overview. A bad one raises `indicator_failed` (docs/verdict.md#component-codes). */
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { Indicator } from '@proxpanel/contracts/health/status';
 import { readinessIndicators } from '@proxpanel/failover/health/indicators';

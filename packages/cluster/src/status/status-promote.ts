@@ -17,7 +17,7 @@ import { warnOfDamage } from '../observing/damage.ts';
 
 type Promote = ClusterStatus['promote'];
 
-/** If the lag is longer, the admin has to type the server's name (docs/guide/main-is-lost.md). */
+/** If the lag is longer, the admin has to type the server's name (docs/api.md#one-button-one-confirmation). */
 const WARN_LAG_SECONDS = 5;
 
 /**

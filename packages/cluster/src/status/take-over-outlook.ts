@@ -3,15 +3,14 @@
  * so that they never contradict each other.
  */
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { sayArbiterMissing } from '@proxpanel/failover/blockers/main-blockers';
-import { isFlapping } from '@proxpanel/failover/blockers/own-blockers';
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
 import { quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import type { StatusContext } from './context.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
+import { findOffOrPaused } from '../observing/off-or-paused.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
 import { senderOf } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
@@ -97,30 +96,12 @@ function blockersSeenByMain(context: StatusContext, membership: Membership): rea
     }));
   });
   const [least] = candidates.toSorted((left, right) => left.length - right.length);
-  return [...switchesOf(context, membership), ...(least ?? [noOther])].filter(isFirstOfItsCode);
+  // Main knows of the setting and the pauses before its secondaries do.
+  const offOrPaused = findOffOrPaused(membership, context.clock.nowMs(), 'actor');
+  return [...offOrPaused, ...(least ?? [noOther])].filter(isFirstOfItsCode);
 }
 
 const noOther: Reason = { code: 'no_candidate', ...say('There is no other server that could take over.') };
-
-/** Returns the reasons that apply to the whole cluster, such as a setting. Main knows them before its secondaries do. */
-function switchesOf(context: StatusContext, { settings, hold, last_failover: last }: Membership): Reason[] {
-  const nowMs = context.clock.nowMs();
-  const reasons: Reason[] = [];
-  if (!settings.auto_failover) reasons.push({ code: 'switched_off', ...say('Automatic failover is switched off.') });
-  if (hold !== null && isInForce(hold, nowMs)) {
-    reasons.push({
-      code: 'hold',
-      ...(hold.reason === ''
-        ? say('{actor} paused automatic failover.', { actor: hold.actor })
-        : say('{actor} paused automatic failover: “{reason}”.', { actor: hold.actor, reason: hold.reason })),
-    });
-  }
-  if (last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs)) {
-    const why = say('Automatic failover is paused for an hour after a failover, or until you press Resume.');
-    reasons.push({ code: 'flapping', ...why });
-  }
-  return reasons;
-}
 
 function isFirstOfItsCode({ code }: Reason, index: number, all: readonly Reason[]): boolean {
   return all.findIndex((other) => other.code === code) === index;

@@ -2,8 +2,7 @@
  * Collects the facts for the verdict, the headline of the page (docs/verdict.md): what the panel's loop last saw and
  * decided, and the reasons against a failover. Reads only what is in memory and in node.json.
  */
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
-import { FLAP_WINDOW_MS, isFlapping } from '@proxpanel/failover/blockers/own-blockers';
+import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/off-or-paused';
 import { silenceOf } from '@proxpanel/failover/decision/silence';
 import type {
   ArbiterVerdictFacts,
@@ -18,6 +17,7 @@ import type {
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
 import { sayLines } from '../checklist/lines.ts';
 import { awaitsOtherPaths } from '../observing/isolation-facts.ts';
+import { findOffOrPaused } from '../observing/off-or-paused.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import type { Fence } from '../ports/fence-schema.ts';
@@ -300,15 +300,15 @@ function takeOverFacts(context: StatusContext, membership: Membership): TakeOver
   const manual = otherPeers(membership).find(
     ({ node_id: id }) => id !== membership.main_node_id && membership.placement?.manual_only_node_ids.includes(id),
   );
-  const isHeld = hold !== null && isInForce(hold, nowMs);
-  const isUnseen =
-    last !== null && isFlapping({ wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged }, nowMs);
+  const codes = findOffOrPaused(membership, nowMs).map(({ code }) => code);
+  const isHeld = hold !== null && codes.includes('hold');
+  const isUnseen = last !== null && codes.includes('flapping');
   const resumesMs = Math.max(isHeld ? Date.parse(hold.until) : 0, isUnseen ? Date.parse(last.at) + FLAP_WINDOW_MS : 0);
   return {
     blockers,
     manualSyncStandby: settings.durability === 'sync' ? manual?.display_name : undefined,
     afterMs: context.arbiter.configured ? leaseTtlMs : failoverAfterMs,
-    isOn: settings.auto_failover,
+    isOn: !codes.includes('switched_off'),
     hold: isHeld ? { actor: hold.actor, reason: hold.reason, leftMs: Date.parse(hold.until) - nowMs } : null,
     isFlapping: isUnseen,
     resumesAt: resumesMs === 0 ? undefined : `${new Date(resumesMs).toISOString().slice(0, 19)}Z`,

@@ -1,8 +1,8 @@
 /** Main gives its role away before its machine shuts down, if an admin would do so without a warning (docs/safety.md#shutdown). */
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import { SHUTDOWN_REASON } from '@proxpanel/contracts/cluster/placement';
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { findOffOrPaused } from '../observing/off-or-paused.ts';
 import { isAvoidable } from '../ports/shared/evaluate-stop.ts';
 import type { Shutdown } from '../state/context.ts';
 import { otherPeers, requireMembership } from '../state/membership.ts';
@@ -58,11 +58,11 @@ function whyNotArmed({ nodeFile, memory, clock }: SwitchoverContext, candidate: 
   const { node_id: nodeId, display_name: name } = candidate;
   const reply = memory.probes.get(nodeId)?.reply;
   if (reply?.is_staying_up !== true) return say('"{name}" has not said that it is staying up.', { name });
-  // The candidate may not have heard of these yet.
-  const { settings, hold, placement } = requireMembership(nodeFile.get());
-  if (!settings.auto_failover) return say('Automatic failover is switched off.');
-  if (isInForce(hold, clock.nowMs())) return say('Automatic failover is paused.');
-  if (placement?.manual_only_node_ids.includes(nodeId) === true)
+  // The candidate may not have heard of these yet. The pause after a failover counts only if the candidate reports it.
+  const membership = requireMembership(nodeFile.get());
+  const offOrHeld = findOffOrPaused(membership, clock.nowMs()).find(({ code }) => code !== 'flapping');
+  if (offOrHeld !== undefined) return offOrHeld;
+  if (membership.placement?.manual_only_node_ids.includes(nodeId) === true)
     return say('Only an admin may promote {other}.', { other: name });
   const blocker = reply.blocks?.automatic[0];
   return blocker && quoteServer(name, blocker);

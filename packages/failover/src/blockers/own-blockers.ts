@@ -3,48 +3,21 @@
  * running operations.
  */
 import { WITHOUT_ADMIN, ALL_ASKERS, UNLESS_EMERGENCY, when, type BlockRow } from './rule.ts';
-import type { DatabaseFacts, SelfFacts } from '../decision/observation.ts';
+import { whyOffOrPaused, type OffOrPausedCode } from './off-or-paused.ts';
+import type { DatabaseFacts } from '../decision/observation.ts';
 import { whyAndRemedy } from '../replication/replay.ts';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
-/**
- * After an automatic failover, this server refuses another one for this time (docs/safety.md#becoming-main). If an admin
- * acknowledges the first failover, the refusal ends at once.
- */
-export const FLAP_WINDOW_MS = 3_600_000;
-
 export const ROWS_OF_SELF: readonly BlockRow[] = [
-  {
-    code: 'switched_off',
-    blocks: WITHOUT_ADMIN,
-    why: ({ policy }) => when(!policy.autoFailover, () => say('Automatic failover is switched off.')),
-  },
+  offOrPausedRow('switched_off'),
   {
     code: 'manual_only',
     blocks: WITHOUT_ADMIN,
     why: ({ self }) => when(self.isManualOnly === true, () => say('This server is never promoted automatically.')),
   },
-  {
-    code: 'hold',
-    blocks: WITHOUT_ADMIN,
-    // Perhaps main is only silent because somebody works on it.
-    warnsAdmin: true,
-    why: ({ self: { hold }, wallMs }) => {
-      if (!isOnHold(hold, wallMs)) return [];
-      const { actor, reason } = hold;
-      const values = { actor, reason, left_ms: hold.wallUntilMs - wallMs };
-      if (reason === '') return [say('{actor} paused automatic failover for another {left_ms}.', values)];
-      return [say('{actor} paused automatic failover for another {left_ms}: “{reason}”.', values)];
-    },
-  },
-  {
-    code: 'flapping',
-    blocks: WITHOUT_ADMIN,
-    why: ({ self, wallMs }) =>
-      when(isFlapping(self.lastFailover, wallMs), () =>
-        say('Automatic failover is paused for an hour after a failover, or until you press Resume.'),
-      ),
-  },
+  // Perhaps main is only silent because somebody works on it.
+  { ...offOrPausedRow('hold'), warnsAdmin: true },
+  offOrPausedRow('flapping'),
   {
     code: 'cloning',
     blocks: ALL_ASKERS,
@@ -138,17 +111,12 @@ export const ROWS_OF_SELF: readonly BlockRow[] = [
   },
 ];
 
-/** Says whether an admin's pause of automatic failover has not ended yet. */
-export function isOnHold(hold: SelfFacts['hold'], wallMs: number): hold is NonNullable<SelfFacts['hold']> {
-  return hold !== null && hold.wallUntilMs > wallMs;
-}
-
-/**
- * Says whether an automatic failover happened within the last hour and no admin has acknowledged it. Uses the absolute
- * difference, so that the failover still counts after the clock was set back.
- */
-export function isFlapping(last: SelfFacts['lastFailover'], wallMs: number): boolean {
-  return last !== null && !last.acknowledged && Math.abs(wallMs - last.wallAtMs) < FLAP_WINDOW_MS;
+function offOrPausedRow(code: OffOrPausedCode): BlockRow {
+  return {
+    code,
+    blocks: WITHOUT_ADMIN,
+    why: (view) => whyOffOrPaused(view, 'time_left').filter((reason) => reason.code === code),
+  };
 }
 
 function notInRecovery({ state }: DatabaseFacts): Sentence {

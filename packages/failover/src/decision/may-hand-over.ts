@@ -1,4 +1,4 @@
-import { isFlapping, isOnHold } from '../blockers/own-blockers.ts';
+import { whyOffOrPaused } from '../blockers/off-or-paused.ts';
 import type { PeerFacts } from './observation.ts';
 import type { View } from './transition.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
@@ -20,15 +20,11 @@ export function mayHandOver(view: View): boolean {
 }
 
 /**
- * Says whether main may give its role away without an admin. All of these must be true:
- *
- * - Automatic failover is on, and no admin has paused it.
- * - Main has not already permitted another server's promotion (the grant).
- * - There was no automatic failover within the last hour, or an admin has acknowledged it.
+ * Says whether main may give its role away without an admin: automatic failover is neither off nor paused, and main has not
+ * already permitted another server's promotion (the grant).
  */
-export function mayGiveRoleAway({ self, policy, wallMs }: View): boolean {
-  if (!policy.autoFailover || self.handover?.state === 'granted') return false;
-  return !isOnHold(self.hold, wallMs) && !isFlapping(self.lastFailover, wallMs);
+export function mayGiveRoleAway(view: View): boolean {
+  return view.self.handover?.state !== 'granted' && whyOffOrPaused(view).length === 0;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** What a main does whose PostgreSQL runs, but has no room for its data or WAL (docs/safety.md#cannot-save). */
-import { say, type Sentence } from '@proxpanel/contracts/messages/say';
-import { isFlapping, isOnHold } from '../blockers/own-blockers.ts';
+import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { whyOffOrPaused } from '../blockers/off-or-paused.ts';
 import { isWhole } from '../replication/lost-wal.ts';
 import { handOverTarget, mayGiveRoleAway } from './may-hand-over.ts';
 import type { NoRoom, PeerFacts } from './observation.ts';
@@ -17,6 +17,7 @@ const MANY_TEMPORARY_BYTES = 16 * 1024 * 1024;
 /** A read-only main need not wait for more probes: it cannot be promoted now, and nobody writes meanwhile. */
 function cannotSave({ database, self }: View): boolean {
   const { noRoom, state } = database;
+  // Equivalent mutant (ConditionalExpression 3): Both callers have checked that `noRoom` is known.
   if (noRoom === undefined || self.fenced) return false;
   return state !== 'writable' || noRoom.forMs >= LASTS_MS;
 }
@@ -30,6 +31,7 @@ const isFilledByQuery = ({ temporaryBytes }: NoRoom): boolean => temporaryBytes 
 /** Returns the secondary that takes over. It has room, and can get all of main's WAL. null: main keeps its role. */
 export function targetWithRoom(view: View): PeerFacts | null {
   const { noRoom, standbySignal, state } = view.database;
+  // Equivalent mutant (ConditionalExpression 5): `cannotSave` checks `noRoom` too. The compiler needs it here.
   if (noRoom === undefined || !cannotSave(view) || isTooEarly(view) || isFilledByQuery(noRoom)) return null;
   // The fence could not create this file. A main that may have lost WAL compares first.
   if (!mayGiveRoleAway(view) || standbySignal === false || (state === 'recovery' && !isWhole(view))) return null;
@@ -42,6 +44,7 @@ export function targetWithRoom(view: View): PeerFacts | null {
  */
 export function waitsForRoom(view: View): boolean {
   const { noRoom, state } = view.database;
+  // Equivalent mutant (ConditionalExpression 3): `cannotSave` checks `noRoom` too. The compiler needs it here.
   if (noRoom === undefined || !cannotSave(view)) return false;
   if (state === 'writable') return view.self.gateOpen;
   if (state !== 'recovery') return true;
@@ -55,17 +58,15 @@ const hasSomeRoom = (peer: PeerFacts): boolean => peer.hasNoRoom !== true;
 
 /** Says why no other server takes over. */
 export function sayWhyMainStays(view: View): Sentence {
-  const { database, policy, self, wallMs, peers } = view;
+  const { database, policy, peers } = view;
   const { noRoom } = database;
   if (noRoom !== undefined && isFilledByQuery(noRoom)) {
     return say('The temporary files of running queries take {temporary_bytes}: end these queries.', {
       temporary_bytes: noRoom.temporaryBytes,
     });
   }
-  if (!policy.autoFailover) return say('Automatic failover is switched off.');
-  if (isOnHold(self.hold, wallMs)) return say('Automatic failover is paused.');
-  if (isFlapping(self.lastFailover, wallMs))
-    return say('Automatic failover is paused for an hour after a failover, or until you press Resume.');
+  const [offOrPaused] = whyOffOrPaused(view);
+  if (offOrPaused !== undefined) return inTurn(offOrPaused);
   if (isTooEarly(view)) return say('Main hands over only after {after_ms}.', { after_ms: policy.dbDownAfterMs });
   return peers.length > 0 && !peers.some(hasSomeRoom)
     ? say('No other server has room either.')

@@ -40,6 +40,27 @@ test('a return waits for the reboot and then for the healthy time, and acknowled
   });
 });
 
+test("a return waits for an admin's pause, but not for the setting or the pause after a failover", async () => {
+  await using two = await twoServersInMemory();
+  const { main, second } = two;
+  const nowMs = main.context.clock.nowMs();
+  await main.context.nodeFile.update((file) => ({
+    ...file,
+    membership: file.membership && {
+      ...file.membership,
+      settings: { ...file.membership.settings, auto_failover: false },
+      last_failover: { at: new Date(nowMs).toISOString(), term: 1, acknowledged: false },
+    },
+  }));
+  await setHold(main.context, { until: new Date(nowMs + 60_000).toISOString(), reason: 'work' }, 'ann');
+  await changePlacement(main.context, prefer, 'ann');
+  await run(main, 4);
+  expect(main.context.memory.placement.waiting?.sentence).toContain('Automatic failover is paused.');
+  expect(main.operations.size).toBe(0);
+  await run(main, 6);
+  expect(stateOf(second)?.main_node_id).toBe(2);
+});
+
 test('a failed return is reported, and a restart does not repeat it', async () => {
   const writeStandbySignal = () => {
     throw new Fault('HOST_FAULT', 'The disk is full.');

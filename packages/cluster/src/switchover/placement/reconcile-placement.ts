@@ -1,10 +1,10 @@
 /** Main begins a return or a scheduled switchover when it is due, and reports one that failed (docs/failover.md#planning-the-main-role). */
 import { isDeepStrictEqual } from 'node:util';
 import { SCHEDULED_REASON, type Placement } from '@proxpanel/contracts/cluster/placement';
-import { isInForce } from '@proxpanel/contracts/cluster/role-change';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { decidePlacement, targetNodeId, type TargetFacts } from './decide-placement.ts';
+import { findOffOrPaused } from '../../observing/off-or-paused.ts';
 import { probePeers } from '../../peers/probe-peers.ts';
 import { isOpenHandover } from '../../state/handover.ts';
 import { configuredRole, requireMembership } from '../../state/membership.ts';
@@ -89,13 +89,13 @@ function withFailure(context: SwitchoverContext, placement: Placement, cause: Se
 
 function observeTarget(context: SwitchoverContext, nodeId: number, faultOf: FaultOf): TargetFacts {
   const { placement: memory, probes } = context.memory;
-  const { hold, term } = requireMembership(context.nodeFile.get());
+  const { term } = requireMembership(context.nodeFile.get());
   const { candidate, blockers, warnings } = evaluateSwitchover(context, nodeId);
   const name = candidate?.display_name ?? '';
   const reply = probes.get(nodeId)?.reply;
   const wallMs = context.clock.nowMs();
   const [obstacle = faultOf(nodeId)] = [
-    ...(isInForce(hold, wallMs) ? [say('Automatic failover is paused.')] : []),
+    ...whyHeld(context, wallMs),
     ...blockers,
     ...warnings,
     ...(reply?.reboot_pending === true ? [say('"{name}" needs a reboot.', { name })] : []),
@@ -112,13 +112,17 @@ function observeTarget(context: SwitchoverContext, nodeId: number, faultOf: Faul
   };
 }
 
+/** An admin has planned this switchover, so neither the setting nor the pause after a failover stops it. */
+function whyHeld({ nodeFile }: SwitchoverContext, wallMs: number): Sentence[] {
+  return findOffOrPaused(requireMembership(nodeFile.get()), wallMs).filter(({ code }) => code === 'hold');
+}
+
 /** The checks of a switchover take seconds, in which an admin may cancel it or set a hold. So it is claimed only after them. */
 async function attemptSwitchover(context: SwitchoverContext, { nodeId, placement }: Due): Promise<void> {
   const { scheduled } = placement;
   const attempt = { at: new Date(context.clock.nowMs()).toISOString(), node_id: nodeId, is_open: true };
   const withAttempt = (now: Placement): Placement => {
-    const { hold } = requireMembership(context.nodeFile.get());
-    if (isDeepStrictEqual(now, placement) && !isInForce(hold, context.clock.nowMs()))
+    if (isDeepStrictEqual(now, placement) && whyHeld(context, context.clock.nowMs()).length === 0)
       return { ...now, scheduled: null, attempt };
     throw new Fault('BUSY', 'An admin has changed the placement, or paused automatic failover.');
   };
