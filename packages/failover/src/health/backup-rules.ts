@@ -1,8 +1,9 @@
 /** A cluster replaces no backup: a mistake is on all servers at once (docs/backup.md). */
-import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { ownRemedy } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictFacts } from './facts.ts';
-import type { VerdictRow } from './rule.ts';
+import { consequenceOf, type VerdictRow } from './rule.ts';
 
 /** A day, and time for a slow run. One missed night is reported in the morning. */
 const MAX_AGE_MS = 30 * 3_600_000;
@@ -34,6 +35,10 @@ export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
         remedy: inTurn(say('Fix the cause, and back up again.'), sayLastRestore(facts)),
       };
     },
+    brief: (_names, condition) => {
+      const [action, lastRestore] = headlineAndRest(consequenceOf(condition));
+      return { effect: say('There is no new backup.'), action, text: inTurn(condition, lastRestore) };
+    },
   }),
   check({
     code: 'backup_overdue',
@@ -46,5 +51,6 @@ export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
         message: say('The nightly backup is overdue.'),
         remedy: inTurn(say('Check that it is turned on for every server.'), sayLastRestore(facts)),
       },
+    brief: ownRemedy,
   }),
 ];

@@ -5,7 +5,7 @@ import type { Condition } from '@proxpanel/contracts/health/conditions';
 import { inFields, inTurn } from '@proxpanel/contracts/messages/say';
 import type { ComponentFacts, NodeFacts, Problem } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
-import type { Traits } from './traits.ts';
+import type { BriefWording, Traits } from './traits.ts';
 import type { VerdictRow } from './rule.ts';
 
 interface Urgency {
@@ -30,6 +30,7 @@ type When<Of> = (of: Of, facts: VerdictFacts) => Hits;
 const LEVELS = { info: null, warning: 'at_risk', critical: 'act_now' } as const;
 
 interface CheckParts extends Urgency, Partial<Traits>, Pick<VerdictRow, 'code' | 'suppressedBy'> {
+  readonly brief: BriefWording;
   readonly when: When<ComponentFacts>;
 }
 

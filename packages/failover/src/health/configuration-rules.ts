@@ -2,6 +2,7 @@
 import { ARBITER_TOKEN_REMEDY } from '../blockers/main-blockers.ts';
 import { nextToUpdate } from '../versions/next-update.ts';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { atRisk, seeDetails } from './briefs.ts';
 import { check, type Hit } from './check.ts';
 import type { ComponentFacts } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
@@ -31,12 +32,14 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
     isRisk: true,
     severity: 'critical',
     when: ({ textOrder }) => textOrder,
+    brief: seeDetails,
   }),
   check({
     code: 'setting_lowered',
     isRisk: true,
     severity: 'critical',
     when: ({ loweredSettings }) => loweredSettings,
+    brief: atRisk,
   }),
   // Never critical: that would stop a failback, and a role change or an update may be the cure.
   check({
@@ -49,11 +52,13 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
           { word: '"defect"' },
         ),
       },
+    brief: seeDetails,
   }),
   check({
     code: 'task_failed',
     suppressedBy: ['commits_hang', 'cannot_save', 'database_down', 'copy_down', 'switching', 'switching_granted'],
     when: failedTasks((name) => !/^(redis|arbiter|fence)/.test(name)),
+    brief: seeDetails,
   }),
   check({
     code: 'hook_failed',
@@ -66,6 +71,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
           'Fix or remove the hook. A failed hook runs again when its file changes; its output is in the log of the panel.',
         ),
       })),
+    brief: seeDetails,
   }),
   check({
     code: 'redis_task_failed',
@@ -80,12 +86,14 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
       ...MAIN_IS_UNREACHABLE,
     ],
     when: failedTasks((name) => name.startsWith('redis')),
+    brief: seeDetails,
   }),
   check({
     code: 'arbiter_task_failed',
     doctorTopic: 'arbiter',
     suppressedBy: ['arbiter_away'],
     when: failedTasks((name) => name.startsWith('arbiter')),
+    brief: seeDetails,
   }),
   check({
     code: 'parity_differs',
@@ -110,6 +118,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
             };
           }),
       ),
+    brief: seeDetails,
   }),
   check({
     code: 'update_pending',
@@ -126,6 +135,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
       };
     },
     suppressedBy: ['versions_differ'],
+    brief: seeDetails,
   }),
   check({
     code: 'restart_pending',
@@ -143,6 +153,7 @@ export const ROWS_OF_CONFIGURATION: readonly VerdictRow[] = [
         command: replacedProgram.command,
       },
     ],
+    brief: seeDetails,
   }),
 ];
 

@@ -1,5 +1,6 @@
 /** Conditions of a database whose files are damaged (docs/safety.md#damage). */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { atRisk, seeDetails } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictFacts } from './facts.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -48,6 +49,7 @@ export const ROWS_OF_DAMAGE: readonly VerdictRow[] = [
       nodeId === null ? say("This server's data are damaged.") : say('The data on {name} are damaged.', { name }),
       remedy,
     ],
+    brief: seeDetails,
   }),
   check({
     code: 'clone_failed',
@@ -58,6 +60,7 @@ export const ROWS_OF_DAMAGE: readonly VerdictRow[] = [
         message: say('The new clone of {self} has failed.', { self }),
         remedy: inTurn(cloneFailure),
       },
+    brief: seeDetails,
   }),
 ];
 
@@ -81,6 +84,7 @@ const NOT_STARTING = row({
     say("{name}'s PostgreSQL has not come up.", params),
     say('If its log names damaged or missing files, clone {name} again.', params),
   ],
+  brief: atRisk,
 });
 
 /** Only a hint until it has lasted `late_after_ms`, because every restart looks like this. */

@@ -1,5 +1,6 @@
 /** Conditions of the disks, and of the replication slots that fill them. */
 import type { Severity } from '@proxpanel/contracts/roles';
+import { seeDetails } from './briefs.ts';
 import { FULL_PERCENT, isSameDisk, evaluateDisk, sayHowFull, sayNoRoom } from './disk-space.ts';
 import { keepsMuchWal } from '../replication/release-slots.ts';
 import { headlineAndRest, inTurn, say } from '@proxpanel/contracts/messages/say';
@@ -31,6 +32,7 @@ export const ROW_OF_FULL_MAIN: VerdictRow = row({
     say("Nobody can save: {main}'s disk is full.", params),
     inTurn(sayNoRoom(params.disk), params.why),
   ],
+  brief: () => ({ action: say('Free some space.') }),
 });
 
 export const ROWS_OF_DISKS: readonly VerdictRow[] = [
@@ -40,6 +42,7 @@ export const ROWS_OF_DISKS: readonly VerdictRow[] = [
     ignoresPause: true,
     isRisk: true,
     when: ({ disks, nodes }) => [...ownDisks(disks), ...nodes.map(diskOfPeer)],
+    brief: () => ({ effect: say('A disk is filling up.'), action: say('Free some space.') }),
   }),
   check({
     code: 'slot_released',
@@ -47,6 +50,7 @@ export const ROWS_OF_DISKS: readonly VerdictRow[] = [
     ignoresPause: true,
     suppressedBy: ['cloning'],
     when: eachNode(({ idleSlot: slot }) => slot?.released != null && { message: slot.released }),
+    brief: seeDetails,
   }),
   check({
     code: 'slot_keeps_wal',
@@ -62,12 +66,14 @@ export const ROWS_OF_DISKS: readonly VerdictRow[] = [
       );
       return { message };
     }),
+    brief: seeDetails,
   }),
   check({
     code: 'foreign_slot',
     ignoresPause: true,
     isRisk: true,
     when: eachNode((node) => node.foreignSlots.map((slot) => foreignSlot(node, slot))),
+    brief: seeDetails,
   }),
 ];
 

@@ -1,7 +1,7 @@
 import type { Indicator } from '@proxpanel/contracts/health/status';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 
-/** Limit of an indicator that the admin checks before a failover (docs/guide/main-is-lost.md). */
+/** Limit of an indicator that the admin checks before a failover (docs/verdict.md#component-codes). */
 export const LAG_LIMIT_SECONDS = 5;
 
 export type IndicatorName = Indicator['name'];

@@ -48,4 +48,8 @@ export const ROW_OF_CUT_LINK: VerdictRow = row({
       inTurn(effect, remedy),
     ];
   },
+  brief: (names) => ({
+    effect: say('{other} gets no new data.', names),
+    action: say('Check the link between {main} and {other}.', names),
+  }),
 });

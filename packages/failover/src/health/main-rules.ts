@@ -2,9 +2,11 @@
  * Rows of the verdict about main. They say whether exactly one server takes writes. If no server does, they say what this
  * server will do.
  */
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { VerdictAct } from '@proxpanel/contracts/health/verdict';
 import type { Reason } from '@proxpanel/contracts/primitives';
-import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { AT_RISK, REPAIR, sayCheck, sayNoWrites, sayStartPostgres, twoWriters } from './briefs.ts';
 import { ROW_OF_FULL_MAIN } from './disk-rules.ts';
 import { ROW_OF_CUT_LINK } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
@@ -12,7 +14,8 @@ import type { MainLossFacts, VerdictFacts } from './facts.ts';
 import { PANEL_START_MS, sayPanelIsMissing } from './silent-main.ts';
 import { waitsForChecklist } from './switchover-rules.ts';
 import { fenceFaultOf, ROW_OF_DIVERGENCE, ROW_OF_FENCE } from './old-main-rules.ts';
-import { row, type VerdictRow } from './rule.ts';
+import { consequenceOf, row, type VerdictRow } from './rule.ts';
+import type { ServerNames, ShortWords } from './traits.ts';
 
 /** Says whether this blocker comes from an admin's decision. All other blockers are problems. */
 const isChoice = ({ code }: Reason): boolean => ['switched_off', 'manual_only', 'hold'].includes(code);
@@ -35,6 +38,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       say('{self} and {main} have both been main. Writes are shut on both until you choose.', params),
       say('The rows of both are kept.'),
     ],
+    brief: () => ({ effect: say('Nobody can save.'), action: REPAIR }),
   }),
   ROW_OF_DIVERGENCE,
   row({
@@ -53,6 +57,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       say("Somebody promoted {self}'s PostgreSQL by hand: it takes writes beside {main}.", params),
       params.fence_fault ?? say('The panel shuts these writes in a moment. Their rows are kept.'),
     ],
+    brief: twoWriters,
   }),
   row({
     code: 'commits_hang',
@@ -88,6 +93,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
             { main: params.main, other: params.other },
           ),
     ],
+    brief: ({ main }) => ({ effect: sayNoWrites(main), action: say('Check its disk.') }),
   }),
   ROW_OF_FULL_MAIN,
   row({
@@ -112,6 +118,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
         say('Bring {others} back. If no other server can have taken over, press “Allow async” to go on alone.', params),
       ),
     ],
+    brief: ({ main }) => ({ effect: sayNoWrites(main), action: say('Bring a secondary back.') }),
   }),
   row({
     code: 'main_lost_counting',
@@ -154,6 +161,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
             say('{main} is silent. {self} takes over by itself at {takes_over_at}.', params),
             inTurn(say('You need not do anything.'), params.forecast),
           ],
+    brief: briefCountdown,
   }),
   row({
     code: 'main_lost_blocked',
@@ -180,6 +188,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       // With such an obstacle, a promotion may lose data, or another server should go first.
       inTurn(sayRepairLink(params.main), params.forecast),
     ],
+    brief: briefMainLost,
   }),
   row({
     code: 'main_lost_by_hand',
@@ -204,6 +213,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       inTurn(say('Perhaps nobody can save: {main} is silent, and nobody takes over by itself.', params), params.reason),
       inTurn(sayRepairLink(params.main), say('If {main} is really off, promote {self}.', params), params.forecast),
     ],
+    brief: briefMainLost,
   }),
   row({
     code: 'main_lost_arbiter',
@@ -236,6 +246,10 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
         params,
       ),
     ],
+    brief: (names, { level }) => ({
+      effect: level === 'act_now' ? sayMainSilent(names) : AT_RISK,
+      action: sayCheck(names.main),
+    }),
   }),
   ROW_OF_CUT_LINK,
   row({
@@ -266,6 +280,12 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
           : null,
       ),
     ],
+    brief: (names, condition) => ({
+      effect: say('{self} has no spare: {other} is silent.', names),
+      takeover: { name: names.other, at: String(condition.params['takes_over_at']), is_certain: false },
+      action: sayCheck(names.other),
+      text: consequenceOf(condition),
+    }),
   }),
   row({
     code: 'main_waiting',
@@ -297,6 +317,10 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
         inTurn(say('Nobody can save until then.'), params.decision, params.remedy),
       ];
     },
+    brief: ({ main }, { params }) => ({
+      effect: sayNoWrites(main),
+      action: params['has_panel'] === 0 ? say('Start its panel.') : say('Check which server is main.'),
+    }),
   }),
   ROW_OF_FENCE,
   row({
@@ -315,6 +339,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       say('{self} may hold other rows than {main}, and does not take over by itself until they are compared.', params),
       inTurn(say('That happens as soon as {main} answers.', params), params.reason),
     ],
+    brief: ({ main }) => ({ effect: AT_RISK, action: sayCheck(main) }),
   }),
   row({
     code: 'demoted_by_admin',
@@ -329,6 +354,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       fence?.kind === 'ordered' ? { self, reason: inTurn(fence.reason) } : null,
     since: ({ standing: { fence } }) => fence?.at ?? null,
     words: (params) => [say("{self}'s writes are shut by an admin: nobody can save.", params), params.reason],
+    brief: ({ self }) => ({ effect: sayNoWrites(self), action: say('Check which server is main.') }),
   }),
   row({
     code: 'database_down',
@@ -351,8 +377,48 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       say("{main}'s PostgreSQL does not run: nobody can save.", { main }),
       inTurn(sayRemedyOfDatabase(isHere, other), isHere === 1 ? start : null),
     ],
+    brief: ({ main }) => ({ effect: sayNoWrites(main), action: sayStartPostgres(main) }),
   }),
 ];
+
+function sayMainSilent(names: ServerNames): Sentence {
+  return say('Perhaps nobody can save: {main} is silent.', names);
+}
+
+function briefCountdown(names: ServerNames, condition: Condition): ShortWords {
+  const { takes_over_at: at, may_write: mayWrite } = condition.params;
+  const [advice, forecast] = headlineAndRest(consequenceOf(condition));
+  const common = { effect: sayMainSilent(names), takeover: { name: names.self, at: String(at), is_certain: true } };
+  if (mayWrite !== 1) return { ...common, action: advice, text: forecast };
+  return {
+    ...common,
+    action: say('If {main} still serves customers, press “Pause failover” on {self}.', names),
+    text: inTurn(
+      say('If only the link is cut, a takeover makes two mains. If {main} is off, just wait.', names),
+      forecast,
+    ),
+  };
+}
+
+function briefMainLost(names: ServerNames, condition: Condition): ShortWords {
+  return {
+    effect: sayMainSilent(names),
+    action: actionAfterLoss(names, condition),
+    text: inTurn(
+      say('{self} does not take over by itself.', names),
+      headlineAndRest(condition)[1],
+      consequenceOf(condition),
+    ),
+  };
+}
+
+function actionAfterLoss(names: ServerNames, { code, act }: Condition): Sentence {
+  if (act?.code === 'acknowledge_failover' || act?.code === 'end_hold')
+    return say('If {main} is off, press “Resume” on {self}.', names);
+  // Other obstacles mean that a promotion may lose data, or that another server should go first.
+  if (code !== 'main_lost_by_hand') return sayCheck(names.main);
+  return say('If {main} is off, press “Promote to Main” on {self}.', names);
+}
 
 function sayRepairLink(main: string): Sentence {
   return say('If only the link to {main} is cut, repair it.', { main });

@@ -1,4 +1,5 @@
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { seeDetails } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
@@ -15,6 +16,7 @@ const FAILING_CHANNEL: VerdictRow = check({
       message: say('Notifications do not reach "{name}".', { name }),
       remedy: inTurn(cause, say('Check the channel in the cluster settings, and save it.')),
     })),
+  brief: seeDetails,
 });
 
 export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
@@ -29,6 +31,7 @@ export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
         message: say('Calls to the heartbeat URL fail.'),
         remedy: inTurn(lastCall.cause, say('Check the URL in the cluster settings, and set it again.')),
       },
+    brief: seeDetails,
   }),
   check({
     code: 'heartbeat_url_unused',
@@ -41,5 +44,6 @@ export const ROWS_OF_NOTIFICATIONS: readonly VerdictRow[] = [
           'If this server replaces that cluster, set the URL again in the cluster settings. Otherwise remove it.',
         ),
       },
+    brief: seeDetails,
   }),
 ];

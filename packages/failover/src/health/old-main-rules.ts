@@ -1,5 +1,6 @@
 /** Rows of the verdict about a server that another main has left behind. `main-rules.ts` says where they stand in the table. */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { sayCheck, seeDetails } from './briefs.ts';
 import type { StandingFacts } from './facts.ts';
 import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
 import { sayDivergence, sayRepair, totalOf } from './missing-rows.ts';
@@ -56,6 +57,7 @@ export const ROW_OF_DIVERGENCE = row({
     // If rows are missing, that is why it waits.
     return [finding, inTurn(sayRepair(count, added, { other: self, main }), count === 0 ? waits : null)];
   },
+  brief: seeDetails,
 });
 
 export const ROW_OF_FENCE = row({
@@ -112,6 +114,10 @@ export const ROW_OF_FENCE = row({
       say('Perhaps no server is main. Look at {main} first. If it does not take writes soon, promote {self}.', params),
     ];
   },
+  brief: (names, condition) =>
+    condition.act?.code === 'promote'
+      ? { effect: say('Perhaps nobody can save.'), action: sayCheck(names.main) }
+      : seeDetails(names, condition),
 });
 
 /** This server does not trust a server that it has removed, so no repair is possible (docs/safety.md#leavers). */

@@ -1,4 +1,5 @@
 import { say } from '@proxpanel/contracts/messages/say';
+import { ownRemedy, seeDetails } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
@@ -12,6 +13,7 @@ export const ROWS_OF_PLACEMENT: readonly VerdictRow[] = [
         message: failure,
         remedy: say('Fix the cause and switch over, or dismiss this in Settings → Cluster → Settings.'),
       },
+    brief: seeDetails,
   }),
   check({
     code: 'manual_only_ignored',
@@ -23,5 +25,6 @@ export const ROWS_OF_PLACEMENT: readonly VerdictRow[] = [
         message: say('"{name}" may still take over by itself.', { name }),
         remedy: say('Its panel has not confirmed the setting. Start or update it.'),
       })),
+    brief: ownRemedy,
   }),
 ];

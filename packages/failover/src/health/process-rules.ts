@@ -1,5 +1,6 @@
 /** Conditions of the processes of this server's PostgreSQL. */
 import { say } from '@proxpanel/contracts/messages/say';
+import { ownRemedy } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
@@ -17,5 +18,6 @@ export const ROWS_OF_PROCESSES: readonly VerdictRow[] = [
         remedy: say('End them, and then start PostgreSQL.'),
         command: orphans.command,
       },
+    brief: ownRemedy,
   }),
 ];

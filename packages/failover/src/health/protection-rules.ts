@@ -1,5 +1,6 @@
 /** The last rows of the verdict. They apply only if nothing is wrong now, and say what would happen if main were lost. */
 import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { seeDetails } from './briefs.ts';
 import { sayLastBackup, sayLastRestore } from './backup-rules.ts';
 import type { VerdictFacts } from './facts.ts';
 import { isTakeoverInDoubt } from './readiness-rules.ts';
@@ -124,6 +125,7 @@ export const ROWS_OF_NO_TAKEOVER: readonly VerdictRow[] = [
       return { main, node_id: copy.nodeId, blocker: blocker.code, reason: inTurn(blocker) };
     },
     words: (params) => [say('If {main} is lost now, nobody takes over by itself.', params), params.reason],
+    brief: seeDetails,
   }),
   row({
     code: 'membership_ended',

@@ -1,12 +1,15 @@
 /** Conditions of each server's FreeRADIUS (docs/radius.md#monitoring). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { ownRemedy, seeDetails } from './briefs.ts';
 import { check, type Hit } from './check.ts';
 import type { RadiusFacts } from './component-facts.ts';
 import type { VerdictFacts } from './facts.ts';
 import type { VerdictRow } from './rule.ts';
+import type { BriefWording } from './traits.ts';
 
 function radiusCheck(
   code: VerdictRow['code'],
+  brief: BriefWording,
   when: (server: RadiusFacts, facts: VerdictFacts) => Hit | false,
   suppressedBy?: VerdictRow['suppressedBy'],
 ): VerdictRow {
@@ -15,6 +18,7 @@ function radiusCheck(
     incident: 'radius',
     doctorTopic: 'radius',
     suppressedBy,
+    brief,
     when: ({ radius }, facts) =>
       radius.map((server) => {
         const hit = when(server, facts);
@@ -58,8 +62,13 @@ function remedyOfLock(server: RadiusFacts, { components, nodeIds, main }: Verdic
   return { remedy, command: null, params: { locked_table: table } };
 }
 
+const briefOutage: BriefWording = (names, condition) => ({
+  effect: say('Subscribers may be unable to sign in.'),
+  ...('locked_table' in condition.params ? ownRemedy(names, condition) : { action: say('Check RADIUS.') }),
+});
+
 export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
-  radiusCheck('radius_silent', (server, facts) => {
+  radiusCheck('radius_silent', briefOutage, (server, facts) => {
     const { restart, log } = server.commands;
     return (
       server.state === 'silent' && {
@@ -72,6 +81,7 @@ export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
   }),
   radiusCheck(
     'radius_no_database',
+    briefOutage,
     (server, facts) => {
       const { copies, mainTakesWrites, nodeIds, databaseState } = facts;
       // A switchover or a clone restarts PostgreSQL, and the last report may still be from that moment.
@@ -92,38 +102,40 @@ export const ROWS_OF_RADIUS: readonly VerdictRow[] = [
     },
     ['switching', 'switching_granted', 'cloning', 'catching_up'],
   ),
-  radiusCheck('radius_off', (server, { databaseState }) => {
+  radiusCheck('radius_off', briefOutage, (server, { databaseState }) => {
     // A server that has left should stay off, unless it carries on alone.
     const isNeeded = server.node_id !== null || databaseState === 'writable';
     return server.state === 'off' && isNeeded && { message: server, command: server.commands.turnOn };
   }),
-  radiusCheck('radius_outdated', ({ name, configuration_problem: problem }) => {
+  radiusCheck('radius_outdated', seeDetails, ({ name, configuration_problem: problem }) => {
     if (problem === undefined) return false;
     return { message: say('The RADIUS configuration of "{name}" is not up to date: {problem}', { name, problem }) };
   }),
-  radiusCheck('radius_spool_unknown', ({ name, spool, state }) => {
+  radiusCheck('radius_spool_unknown', seeDetails, ({ name, spool, state }) => {
     if (spool !== null || state !== 'answering') return false;
     return { message: say('The panel on "{name}" cannot list the accounting spool.', { name }) };
   }),
-  radiusCheck('radius_spool_late', ({ name, spool, is_spool_late: isLate, commands }) => {
+  radiusCheck('radius_spool_late', seeDetails, ({ name, spool, is_spool_late: isLate, commands }) => {
     if (spool === null || !isLate) return false;
     const values = { name, age_ms: spool.age_ms, spool_bytes: spool.bytes };
     const message = say('Accounting on "{name}" has waited {age_ms} for the database ({spool_bytes}).', values);
     return { message, command: commands.log };
   }),
-  radiusCheck('radius_set_aside', ({ name, spool, commands }) => {
+  radiusCheck('radius_set_aside', seeDetails, ({ name, spool, commands }) => {
     const count = spool?.set_aside_records ?? 0;
     const message = say('Accounting records set aside on "{name}" because of bad data: {count}.', { name, count });
     return count > 0 && { message, command: commands.replay };
   }),
   radiusCheck(
     'radius_unknown',
+    seeDetails,
     (server) => server.state === 'unknown' && { isDelayed: true, notice: null, message: server },
     ['main', 'update_pending', 'nobody_can_take_over', 'copy_away', 'node_offline'],
   ),
   // Only a hint: a new member gets its RADIUS after the join.
   radiusCheck(
     'radius_not_set_up',
+    seeDetails,
     (server) => server.state === 'not_set_up' && { severity: 'info', notice: null, message: server },
   ),
 ];

@@ -1,5 +1,6 @@
 /** The conditions that follow from the readiness checks (docs/verdict.md#readiness-codes). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { checkOther, ownRemedy, sayCheck } from './briefs.ts';
 import type { VerdictFacts } from './facts.ts';
 import type { SecondaryReadiness } from './readiness.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -38,6 +39,7 @@ export const ROW_OF_FAILING_TAKEOVER: VerdictRow = row({
     say('{self} tries to take over, and does not succeed.', params),
     inTurn(params.cause, say('It goes on by itself when the cause is gone.')),
   ],
+  brief: ({ self }) => ({ effect: say('Perhaps nobody can save.'), action: sayCheck(self) }),
 });
 
 export const ROWS_OF_READINESS: readonly VerdictRow[] = [
@@ -61,6 +63,10 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
         ? say('Open connections may still write, so nobody takes over. Check its load, or restart PostgreSQL there.')
         : params.cause,
     ],
+    brief: ({ main }) => ({
+      effect: say('Some writes on {main} may fail.', { main }),
+      action: sayCheck(main),
+    }),
   }),
   row({
     code: 'main_refuses_writes',
@@ -75,6 +81,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
       return faults.length === 0 ? null : { main, causes: inTurn(...faults) };
     },
     words: (params) => [say('Some writes on {main} may fail.', params), params.causes],
+    brief: ({ main }) => ({ action: sayCheck(main) }),
   }),
   row({
     code: 'not_ready',
@@ -86,6 +93,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
     act: null,
     when: (facts) => candidates(facts, 'not_ready'),
     words: (params) => [say('{other} is not ready to take over.', params), params.causes],
+    brief: checkOther,
   }),
   row({
     code: 'arbiter_certificate_expires',
@@ -105,6 +113,7 @@ export const ROWS_OF_READINESS: readonly VerdictRow[] = [
         : say("The arbiter's certificate expires in {left_ms}.", params),
       say('Renew it: without it, nobody takes over by itself.'),
     ],
+    brief: ownRemedy,
   }),
   row({
     code: 'readiness_unsupported',

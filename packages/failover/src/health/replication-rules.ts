@@ -1,6 +1,7 @@
 /** Conditions of the links between the servers: heartbeats, WAL and its replay. */
 import type { ClusterPath } from '@proxpanel/contracts/health/paths';
 import { inTurn, quoteServer, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { atRisk, effectOnly, ownRemedy, seeDetails, twoWriters } from './briefs.ts';
 import { check, eachNode } from './check.ts';
 import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { VerdictRow } from './rule.ts';
@@ -18,6 +19,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
     severity: 'critical',
     suppressedBy: ['promoted_outside', 'fenced'],
     when: ({ fenceFault }) => fenceFault !== null && { message: fenceFault },
+    brief: twoWriters,
   }),
   check({
     code: 'promote_offered',
@@ -30,6 +32,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
       );
       return command !== null && { message, command };
     },
+    brief: effectOnly(say('Perhaps nobody can save.')),
   }),
   check({
     code: 'commits_held',
@@ -42,6 +45,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         remedy: say('Somebody has set synchronous_standby_names to "{names}". If this is not wanted, empty it:', held),
         command: held.command,
       },
+    brief: effectOnly(say('Nobody can save.')),
   }),
   check({
     code: 'replay_stopped',
@@ -54,6 +58,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         command,
       })),
     ),
+    brief: atRisk,
   }),
   check({
     code: 'receiver_error',
@@ -69,6 +74,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
         command: error.kind === 'slot_lost' ? rejoinCommand : null,
       };
     }),
+    brief: atRisk,
   }),
   check({
     code: 'main_silent',
@@ -79,6 +85,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
       if (role !== 'secondary' || failure === null) return null;
       return { message: inTurn(say("Main does not take this server's heartbeats:"), failure) };
     },
+    brief: atRisk,
   }),
   check({
     code: 'node_offline',
@@ -94,6 +101,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
           : null;
       return { message: say('"{name}" is offline.', { name }), remedy: inTurn(offlineReason, kept) };
     }),
+    brief: seeDetails,
   }),
   check({
     code: 'path_down',
@@ -130,6 +138,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
           };
         }),
     ),
+    brief: ownRemedy,
   }),
   check({
     code: 'way_back_closed',
@@ -139,6 +148,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
       const way = components?.paths.find((path) => path.node_id === id && path.kind === 'wal')?.way_back;
       return way?.works === false && { ...explainClosedWayBack(way, { main, other }), params: { main, other } };
     }),
+    brief: (names) => ({ action: say('Check the link between {main} and {other}.', names) }),
   }),
   check({
     code: 'indicator_failed',
@@ -161,6 +171,7 @@ export const ROWS_OF_REPLICATION: readonly VerdictRow[] = [
       indicators
         .filter(({ ok, name }) => ok === false && name !== 'versions_equal')
         .map((indicator) => ({ nodeId: indicator.node_id, subject: indicator.name, message: indicator })),
+    brief: atRisk,
   }),
 ];
 

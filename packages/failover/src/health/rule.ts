@@ -3,7 +3,7 @@ import type { Finding, VerdictAct, VerdictParams } from '@proxpanel/contracts/he
 import type { VerdictLevel } from '@proxpanel/contracts/health/verdict-levels';
 import { inFields, withoutCommand, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { VerdictFacts } from './facts.ts';
-import type { Traits } from './traits.ts';
+import type { BriefWording, Traits } from './traits.ts';
 
 /**
  * Of the topics `main` and `copy`, only the true row with the highest rank counts, and of equals the first. `main` also suppresses `copy` and `failover`, because their
@@ -47,11 +47,16 @@ interface RowParts<Params extends RowValues> extends Omit<VerdictRow, 'find'> {
   readonly words: (params: Params, since: string | null) => readonly [sentence: Phrase, consequence?: Phrase | null];
 }
 
+/** Only a row that never raises an alert may lack a `brief`. */
+type Alerting =
+  | { readonly level: Exclude<VerdictLevel, 'at_risk' | 'act_now'>; readonly isUrgent?: never }
+  | { readonly brief: BriefWording };
+
 /**
  * Makes one row of the verdict's table. If its sentences name a command, the command becomes the param `command` and the next
  * act, unless the row has a better one. So no sentence of the verdict contains a command.
  */
-export function row<Params extends RowValues>(parts: RowParts<Params>): VerdictRow {
+export function row<Params extends RowValues>(parts: RowParts<Params> & Alerting): VerdictRow {
   const {
     level: usualLevel,
     isUrgent,

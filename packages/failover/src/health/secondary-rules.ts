@@ -2,6 +2,7 @@
  * Rows of the verdict about the copies of main's data. They say whether one of the copies could become main, and how much
  * data would be missing there.
  */
+import { checkOther, sayCheck, sayStartPostgres, seeDetails } from './briefs.ts';
 import { LAG_LIMIT_SECONDS } from './indicators.ts';
 import { nextToUpdate } from '../versions/next-update.ts';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
@@ -11,7 +12,8 @@ import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
 import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
 import { sayDivergence, sayRepair, sayRows, totalOf } from './missing-rows.ts';
-import { row, type VerdictRow } from './rule.ts';
+import { consequenceOf, row, type VerdictRow } from './rule.ts';
+import type { ServerNames, ShortWords } from './traits.ts';
 import { areCompatible } from '../versions/panel-versions.ts';
 
 const DAY_MS = 86_400_000;
@@ -96,6 +98,7 @@ const away: readonly VerdictRow[] = [
         return [say('Nobody can take over until {other} rejoins.', params), say('Compare the data, and rejoin it.')];
       return [params.finding, sayRepair(params.missing_rows, params.added_rows, params)];
     },
+    brief: seeDetails,
   }),
   row({
     code: 'rows_missing',
@@ -127,6 +130,7 @@ const away: readonly VerdictRow[] = [
             name: keptOn,
           }),
     ],
+    brief: seeDetails,
   }),
   row({
     code: 'nobody_can_take_over',
@@ -177,6 +181,7 @@ const away: readonly VerdictRow[] = [
           : say('Its disk has free space for about {full_in_ms} of it.', { full_in_ms: fullInMs }),
       ),
     ],
+    brief: checkOther,
   }),
   row({
     code: 'copy_away',
@@ -194,6 +199,7 @@ const away: readonly VerdictRow[] = [
       return { other: copy.name, node_id: copy.nodeId, good: good.name };
     },
     words: (params) => [say('{other} cannot take over now. {good} still can.', params)],
+    brief: checkOther,
   }),
 ];
 
@@ -214,6 +220,7 @@ const behind: readonly VerdictRow[] = [
       say('{other} receives nothing of what {main} writes, so how far it is behind is unknown.', params),
       sayUnknownLoss(params, since),
     ],
+    brief: briefLag,
   }),
   row({
     code: 'behind',
@@ -234,6 +241,7 @@ const behind: readonly VerdictRow[] = [
       const values = { ...params, lag_ms: params.lag_seconds * 1_000 };
       return [sayLag(values), inTurn(sayTrend(values), sayLossByLag(params))];
     },
+    brief: briefLag,
   }),
   row({
     code: 'copy_down',
@@ -258,6 +266,10 @@ const behind: readonly VerdictRow[] = [
             say("{self}'s PostgreSQL does not run, so it receives nothing of what {main} writes.", params),
             inTurn(say('Start it again; its log says why it ended.'), params.start),
           ],
+    brief: ({ self }, { params }) => ({
+      effect: say('{name} cannot take over.', { name: self }),
+      action: params['is_full'] === 1 ? say('Free some space.') : sayStartPostgres(self),
+    }),
   }),
   row({
     code: 'wal_fills_disk',
@@ -278,6 +290,7 @@ const behind: readonly VerdictRow[] = [
       say("WAL kept for {other} fills {main}'s disk in about {full_in_ms}.", params),
       say('Bring {other} back soon. Otherwise {main} gives this WAL up, and {other} needs a new copy.', params),
     ],
+    brief: checkOther,
   }),
   row({
     code: 'versions_differ',
@@ -309,6 +322,11 @@ const behind: readonly VerdictRow[] = [
       // Equivalent mutant (ConditionalExpression 2): Versions that are not compatible differ, so one server is older.
       next === null ? null : say('Update {next} now: its version is older.', { next }),
     ],
+    brief: (_names, condition) => ({
+      effect: say('Nobody takes over by itself.'),
+      action: consequenceOf(condition),
+      text: inTurn(condition),
+    }),
   }),
 ];
 
@@ -415,4 +433,8 @@ function sayProgress(progress: Progress): Sentence {
   return leftMs === null
     ? say("Copying {main}'s database to {other}: {percent} %.", values)
     : say("Copying {main}'s database to {other}: {percent} %, about {left_ms} left.", { ...values, left_ms: leftMs });
+}
+
+function briefLag({ other }: ServerNames): ShortWords {
+  return { effect: say('A failover now could lose data.'), action: sayCheck(other) };
 }

@@ -1,5 +1,6 @@
 /** Conditions of the cluster secret, TLS and the arbiter's logins (docs/security.md). */
 import { say } from '@proxpanel/contracts/messages/say';
+import { seeDetails } from './briefs.ts';
 import { check, eachNode } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
@@ -17,12 +18,14 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
           { names },
         ),
       },
+    brief: seeDetails,
   }),
   check({
     code: 'rotation_waiting',
     severity: 'info',
     when: ({ rotation: { waiting } }) =>
       waiting.length > 0 && { message: say('The new secret waits to be fetched by {waiting}.', { waiting }) },
+    brief: seeDetails,
   }),
   check({
     code: 'arbiter_open',
@@ -35,6 +38,7 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
             : "The arbiter's logins are sent unencrypted: whoever reads one can stop main's writes. Give the arbiter a certificate.",
         ),
       },
+    brief: seeDetails,
   }),
   check({
     code: 'https_failing',
@@ -58,6 +62,7 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
           remedy: say('Renew the certificate.'),
         },
     ],
+    brief: seeDetails,
   }),
   check({
     code: 'tls_calls',
@@ -67,6 +72,7 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
       ({ name, api_url: url, whyInClear: why }) =>
         why && { message: say('This panel calls "{name}" without TLS, because at {url}, {why}.', { name, url, why }) },
     ),
+    brief: seeDetails,
   }),
   check({
     code: 'tls_waiting',
@@ -77,5 +83,6 @@ export const ROWS_OF_SECURITY: readonly VerdictRow[] = [
           ? say('TLS between the servers is being switched on. Main waits for {waiting}.', { waiting })
           : say('TLS between the servers is being switched off. Main waits for {waiting}.', { waiting }),
       },
+    brief: seeDetails,
   }),
 ];

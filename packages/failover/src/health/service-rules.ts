@@ -1,8 +1,12 @@
 /** Rows of the verdict about what runs beside the databases: the arbiter with its guard, Redis, and durability. */
 import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { isHarmful, sayRecoverySetting } from '../replication/recovery-settings.ts';
+import { AT_RISK, effectOnly, sayCheck, seeDetails } from './briefs.ts';
 import { check, eachNode } from './check.ts';
 import { row, type VerdictRow } from './rule.ts';
+import type { BriefWording } from './traits.ts';
+
+const briefArbiter: BriefWording = () => ({ effect: AT_RISK, action: say('Check the arbiter.') });
 
 export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
   row({
@@ -22,6 +26,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
       say('The arbiter does not answer, and nobody takes over by itself.'),
       sayWhoPromises(main, others),
     ],
+    brief: briefArbiter,
   }),
   row({
     code: 'arbiter_forgot',
@@ -36,6 +41,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
       say('The arbiter has lost what it knew.'),
       say('The servers wait for one lease before they trust it again.'),
     ],
+    brief: briefArbiter,
   }),
   row({
     code: 'guard_dead',
@@ -50,6 +56,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
       say("The guard beside {self}'s PostgreSQL does not run.", params),
       say('If the panel hangs, nobody shuts its writes in time, and two servers may write.'),
     ],
+    brief: ({ self }) => ({ effect: AT_RISK, action: sayCheck(self) }),
   }),
   check({
     code: 'recovery_setting',
@@ -67,6 +74,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
         };
       }),
     ),
+    brief: seeDetails,
   }),
   row({
     code: 'redis_alert',
@@ -79,6 +87,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
     act: null,
     when: ({ redis: { alert } }) => (alert === null ? null : { alert: inTurn(alert) }),
     words: ({ alert }) => headlineAndRest(alert),
+    brief: seeDetails,
   }),
   row({
     code: 'redis_down',
@@ -100,6 +109,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
             say('Run: {command}', { command: params.command }),
           ),
     ],
+    brief: seeDetails,
   }),
   row({
     code: 'sync_degraded',
@@ -113,6 +123,7 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
       say('Writes do not wait for a second server now. If {main} is lost, the newest ones may be lost.', params),
       say('They wait again as soon as a secondary has caught up and PostgreSQL has finished any running checkpoint.'),
     ],
+    brief: effectOnly(say('A failover now could lose data.')),
   }),
 ];
 
@@ -129,6 +140,7 @@ export const ROW_OF_ARBITER_BESIDE: VerdictRow = row({
     say('The arbiter runs on the machine of {beside}: if that machine is lost, the third vote is lost too.', params),
     say('Put it on a third machine.'),
   ],
+  brief: briefArbiter,
 });
 
 /** `others`: the names of the secondaries. null: this server is a secondary itself. */

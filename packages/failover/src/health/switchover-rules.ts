@@ -3,6 +3,7 @@
  * rows (docs/verdict.md#codes).
  */
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { seeDetails } from './briefs.ts';
 import type { OperationFacts, VerdictFacts } from './facts.ts';
 import { awayForAll, goodCopy, pauseOf } from './secondary-rules.ts';
 import { row, type VerdictRow } from './rule.ts';
@@ -130,6 +131,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
       say(isSwitchover === 1 ? 'The last switchover was rolled back.' : 'The failover was cancelled.'),
       outcome,
     ],
+    brief: seeDetails,
   }),
   row({
     code: 'change_failed',
@@ -149,6 +151,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
     isUrgent: ({ is_written: isWritten }) => isWritten === 0,
     since: startedAt,
     words: ({ outcome }) => [say('The last role change failed.'), outcome],
+    brief: seeDetails,
   }),
   row({
     code: 'took_over',
@@ -199,6 +202,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
       inTurn(sayTakeover(params), params.rest),
       params.old_main_may_write === 1 ? sayOldMainMayWrite(params) : null,
     ],
+    brief: seeDetails,
   }),
   row({
     code: 'failover_unseen',
@@ -214,6 +218,7 @@ export const ROWS_OF_CHANGES: readonly VerdictRow[] = [
       say('Automatic failover is paused after the last failover.'),
       at === null ? null : say('Resume it, or it resumes by itself at {at}.', { at }),
     ],
+    brief: seeDetails,
   }),
 ];
 

@@ -1,4 +1,5 @@
 import { say } from '@proxpanel/contracts/messages/say';
+import { seeDetails } from './briefs.ts';
 import { check } from './check.ts';
 import type { VerdictRow } from './rule.ts';
 
@@ -16,4 +17,5 @@ export const ROW_OF_UNKNOWN_TIME_ZONE: VerdictRow = check({
         'Update the package tzdata and install tzdata-legacy, or enter the current name of the zone in Settings.',
       ),
     },
+  brief: seeDetails,
 });

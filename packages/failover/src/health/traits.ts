@@ -1,5 +1,15 @@
 /** What a row declares about its condition, for the headline, the notifications and `doctor` (docs/verdict.md#conditions). */
+import type { Brief } from '@proxpanel/contracts/cluster/notification-ledger';
+import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { Rank } from '@proxpanel/contracts/health/verdict-levels';
+
+/** A wording may use only those names that its condition has as params. */
+export type ServerNames = Readonly<Record<'main' | 'self' | 'other', string>>;
+
+/** Without an `effect`, the condition's first sentence is the effect. Without a `text`, its other sentences are the details. */
+export type ShortWords = Pick<Brief, 'action'> & Partial<Brief>;
+
+export type BriefWording = (names: ServerNames, condition: Condition) => ShortWords;
 
 export interface Traits {
   /** The harm that it does. */
@@ -15,6 +25,11 @@ export interface Traits {
   readonly isReport?: true;
   /** Default: `cluster`. */
   readonly doctorTopic?: 'arbiter' | 'ports' | 'postgresql' | 'radius' | 'redis' | 'replication' | 'versions';
+  /**
+   * The first line of its alert, which is also the mail's subject. `briefs.ts` has the shared ones. `check` and `row` require it
+   * of every condition that can be a warning or critical.
+   */
+  readonly brief?: BriefWording;
   /** A warning is sent also while failover is paused, because the maintenance of a server does not explain it. */
   readonly ignoresPause?: true;
   /** Replaces the code in the alert's key, so that the stages of one loss are one alert. */
