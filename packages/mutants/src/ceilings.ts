@@ -4,6 +4,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, matchesGlob, relative, resolve } from 'node:path';
+import { MODULES, moduleOf, patternsOf } from './modules.ts';
 
 /** Survivors by file, relative to the repository. Files without any are left out. */
 export type Counts = Readonly<Record<string, number>>;
@@ -25,7 +26,8 @@ export function countByFile(survivors: readonly { readonly file: string }[]): Co
 
 /** `FILE:FIRST-LAST` matches no file, because only whole files have a count. */
 function isMeasured(file: string, mutate: readonly string[]): boolean {
-  return mutate.some((pattern) => matchesGlob(file, relative(ROOT, resolve(ROOT, pattern))));
+  const matches = (pattern: string): boolean => matchesGlob(file, relative(ROOT, resolve(ROOT, pattern)));
+  return mutate.some(matches) && !mutate.some((pattern) => pattern.startsWith('!') && matches(pattern.slice(1)));
 }
 
 /** @param mutate the files or patterns of a run. */
@@ -39,6 +41,28 @@ export function withMeasured(ceilings: Counts, measured: Counts, mutate: readonl
     ...Object.entries(ceilings).filter(([file]) => !isMeasured(file, mutate)),
     ...Object.entries(measured).filter(([file]) => isMeasured(file, mutate)),
   ]);
+}
+
+/**
+ * Returns what `--record` saves, and why it leaves out a module. Only a module's sum must not rise, so survivors may move between
+ * its files. A file in no module is not saved.
+ *
+ * @param measured the result of `withMeasured`.
+ */
+export function lowerCeilings(recorded: Counts, measured: Counts): { ceilings: Counts; refusals: string[] } {
+  const refusals: string[] = [];
+  const entries = [...MODULES.keys()].flatMap((module) => {
+    const [ceiling, survived] = [ceilingOf(recorded, patternsOf(module)), ceilingOf(measured, patternsOf(module))];
+    const wouldRise = survived > ceiling;
+    if (wouldRise) {
+      refusals.push(
+        `${module}: not recorded, because its ceiling would rise from ${ceiling} to ${survived}. ` +
+          'Test the new survivors. If you have moved code, measure the whole module.',
+      );
+    }
+    return Object.entries(wouldRise ? recorded : measured).filter(([file]) => moduleOf(file) === module);
+  });
+  return { ceilings: Object.fromEntries(entries), refusals };
 }
 
 /** Returns a line for each file whose count differs. */

@@ -10,16 +10,24 @@ import { parseArgs } from 'node:util';
 import type { LogLevel } from '@stryker-mutator/api/core';
 import { Stryker } from '@stryker-mutator/core';
 import { ALL_AT_ONCE } from './all-at-once.ts';
-import { ceilingOf, countByFile, describeChanges, readCeilings, withMeasured, writeCeilings } from './ceilings.ts';
+import {
+  ceilingOf,
+  countByFile,
+  describeChanges,
+  lowerCeilings,
+  readCeilings,
+  withMeasured,
+  writeCeilings,
+} from './ceilings.ts';
 import { IGNORE_WORDS } from './ignore-words.ts';
 import { describeScore, describeSurvivors, evaluateMutants, findFailures } from './evaluate-mutants.ts';
-import { MODULES, patternsOf } from './modules.ts';
+import { MODULES, moduleOf, patternsOf } from './modules.ts';
 import { CONFIG_FILE } from './try-all.ts';
 
 const USAGE = `pnpm mutants [MODULE | FILE | FILE:FIRST-LAST]… [--changed] [--all] [--check | --record]
 --changed: the files that differ from the last commit. FIRST-LAST: only these lines.
 --all: every module. --check: exit with 1 if more mutants survive than the ceiling allows, or a mark is stale.
---record: save the survivors of the measured files as their ceilings.`;
+--record: save the survivors of the measured files. Exits with 1 for a module whose ceiling would rise, and leaves it as it is.`;
 
 const ROOT = join(import.meta.dirname, '../../..');
 /** The compiler refuses nearly all of these: an empty text in place of a name, or an object without its fields. */
@@ -55,13 +63,17 @@ async function main(): Promise<number> {
     const evaluated = evaluateMutants(await runStryker(mutate, directory), mutate);
     const recorded = readCeilings();
     const measured = withMeasured(recorded, countByFile(evaluated.survivors), mutate);
-    if (values.record) writeCeilings(measured);
-    failures.push(...findFailures(name, evaluated, ceilingOf(recorded, mutate)));
+    if (values.check) failures.push(...findFailures(name, evaluated, ceilingOf(recorded, mutate)));
+    if (values.record) {
+      const { ceilings, refusals } = lowerCeilings(recorded, measured);
+      writeCeilings(ceilings);
+      failures.push(...refusals);
+    }
     process.stdout.write(describeSurvivors(evaluated) + describeChanges(recorded, measured));
     scores.push(describeScore(name, evaluated, (performance.now() - startedMs) / 60_000));
   }
   process.stdout.write(scores.length === 0 ? 'Nothing has changed in the modules.\n' : `\n${scores.join('\n')}\n`);
-  if (!values.check || failures.length === 0) return 0;
+  if (failures.length === 0) return 0;
   process.stderr.write(`\n${failures.join('\n')}\n`);
   return 1;
 }
@@ -73,8 +85,7 @@ function changedFiles(): string[] {
     ...git('diff', '--name-only', '--diff-filter=d', 'HEAD'),
     ...git('ls-files', '--others', '--exclude-standard'),
   ];
-  const isInModule = (file: string): boolean => [...MODULES.values()].flat().some((module) => file.startsWith(module));
-  return changed.filter((file) => isInModule(file) && file.endsWith('.ts') && !file.endsWith('.test.ts'));
+  return changed.filter((file) => moduleOf(file) !== undefined && file.endsWith('.ts') && !file.endsWith('.test.ts'));
 }
 
 /**
@@ -89,7 +100,7 @@ function makeDirectory(): string {
 }
 
 /**
- * Only its own tests judge `failover`. Most tests of the other packages run its rules too, and trying each survivor with each of
+ * Only its own tests judge the package `failover`. Most tests of the other packages run its rules too, and trying each survivor with each of
  * them takes over an hour.
  */
 function isOfFailover(path: string): boolean {

@@ -1,6 +1,6 @@
 /**
- * A plugin for Stryker. Leaves out what only writes words: lines of the log, and sentences for people. A wrong word there
- * harms nobody's data, and tests of each word would hinder whoever improves a sentence.
+ * A plugin for Stryker. Leaves out what only writes words: lines of the log, sentences for people, and functions that
+ * return a `Sentence`. A wrong word there harms nobody's data, and tests of each word would hinder whoever improves a sentence.
  */
 import { declareValuePlugin, PluginKind } from '@stryker-mutator/api/plugin';
 
@@ -13,15 +13,23 @@ export const strykerPlugins = [
   declareValuePlugin(PluginKind.Ignore, IGNORE_WORDS, {
     shouldIgnore(path) {
       // The type of Stryker leaves out what its parser gives.
-      const { node } = path as { readonly node: Call & { readonly expression?: Call } };
-      const callee = node.callee ?? node.expression?.callee;
-      return callee && WORDS.test(nameOf(callee)) ? 'It only writes words.' : undefined;
+      return writesOnlyWords((path as { readonly node: Code }).node) ? 'It only writes words.' : undefined;
     },
   }),
 ];
 
-interface Call {
+/** A function that may also return null decides whether there is something to say, so it is not left out. */
+function writesOnlyWords(code: Code): boolean {
+  const callee = code.callee ?? code.expression?.callee;
+  if (callee) return WORDS.test(nameOf(callee));
+  return code.returnType?.typeAnnotation.typeName?.name === 'Sentence';
+}
+
+/** A call, a statement that is a call, or a function. */
+interface Code {
   readonly callee?: Callee;
+  readonly expression?: { readonly callee?: Callee };
+  readonly returnType?: { readonly typeAnnotation: { readonly typeName?: { readonly name?: unknown } } };
 }
 
 interface Callee {

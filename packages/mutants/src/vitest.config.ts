@@ -16,6 +16,7 @@ export default defineConfig({
     setupFiles: [join(import.meta.dirname, 'forget-coverage.ts'), 'packages/failover/src/testing/fixed-seed.ts'],
     include: [
       'packages/{cluster,failover}/src/**/*.test.ts',
+      'packages/contracts/src/cluster/*.test.ts',
       'packages/adapters/src/{etcd,peer,postgres}/**/*.test.ts',
     ],
     // These run shell scripts for minutes, and none of them reaches a module.

@@ -1,5 +1,6 @@
 /** Tests the limits of a reply of the arbiter: how long it may take, and how large it may be. */
 import type { ServerResponse } from 'node:http';
+import { StepTimeout } from '@proxpanel/cluster/ports/shared/step-watch';
 import { recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -41,6 +42,15 @@ test('a watch that brings nothing ends: at first after the time-out, and later a
   expect(later).toMatchObject({ lines: ['{"a":1}'], fault: { name: 'TimeoutError' } });
   const stopped = await linesOf(() => undefined, { signal: AbortSignal.timeout(20) });
   expect(stopped.fault).toMatchObject({ name: 'TimeoutError' });
+});
+
+test('a call that gets no answer is a time-out, and one that its caller ends is not', async () => {
+  await using server = await serveEtcd({ post: () => new Promise(() => undefined) });
+  const http = createEtcdHttp(null);
+  onTestFinished(() => http.close());
+  const call = { ...common, path: '/', url: server.url, timeoutMs: 20 };
+  await expect(http.post({ ...call, signal: new AbortController().signal })).rejects.toBeInstanceOf(StepTimeout);
+  await expect(http.post({ ...call, signal: AbortSignal.abort() })).rejects.not.toBeInstanceOf(StepTimeout);
 });
 
 test('an impostor at the address cannot fill this server’s memory', async () => {

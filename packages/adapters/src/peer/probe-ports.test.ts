@@ -8,7 +8,7 @@ import { listenInTest, untilClosed } from './testing/test-peer-server.ts';
 import { stopTimers, untilNoTimer } from './testing/test-timers.ts';
 
 /** Begins a probe. Returns the server's end of the connection, which has got the question. */
-async function knock(name: 'postgresAnswers' | 'redisAnswers') {
+async function knock(name: 'postgresAnswers' | 'postgresHandshake' | 'redisAnswers') {
   const { port, next } = await listenInTest(createServer());
   const time = { ms: 100 };
   using connect = vi.spyOn(Socket.prototype, 'connect');
@@ -40,4 +40,21 @@ test('an answer of Redis may come in pieces, and the probe leaves neither a conn
   expect(await result).toEqual({ roundTripMs: 7 });
   await untilClosed(socket);
   await untilNoTimer();
+});
+
+test('a PostgreSQL without TLS needs no handshake', async () => {
+  const { result, socket } = await knock('postgresHandshake');
+  socket.write('N');
+  expect(await result).toBeUndefined();
+});
+
+test.each([
+  ['refuses the handshake has answered', (socket: Socket) => socket.write('no TLS record'), undefined],
+  ['is cut off in the handshake has not', (socket: Socket) => socket.resetAndDestroy(), expect.any(Error) as unknown],
+])('a PostgreSQL that %s', async (_, answer, outcome) => {
+  const { result, socket } = await knock('postgresHandshake');
+  socket.write('S');
+  await once(socket, 'data');
+  answer(socket);
+  expect(await result).toEqual(outcome);
 });

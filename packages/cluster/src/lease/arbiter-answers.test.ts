@@ -64,6 +64,24 @@ test('safety.md#lease: a restored arbiter that names no standby needs no correct
   expect([calls, context.memory.arbiter.isRecordOld]).toEqual([['arbiter.read', 'arbiter.read'], false]);
 });
 
+test('safety.md#lease: main corrects the record of a restored arbiter at the next look if the first write is refused', async () => {
+  await using main = await aServer();
+  const { context, outside, look } = main;
+  const revisions = [null, 101];
+  Object.assign(context.arbiter, { writeDurability: async () => revisions.shift() });
+  context.memory.lease = LEASE;
+  await look();
+  const durability = {
+    record: { state: 'sync', nodeIds: [2], since: '2026-01-01T00:00:00.000Z' },
+    modRevision: 1,
+  } as const;
+  outside.arbiter = arbiterWith({}, { memberNodeIds: [1, 2, 3], revision: 99, durability });
+  await look();
+  expect(context.memory.arbiter.isRecordOld).toBe(true);
+  await look();
+  expect(context.memory.arbiter).toMatchObject({ isRecordOld: false, writtenRevision: 101 });
+});
+
 test.each([
   ['there is no arbiter', {}, false],
   ['an admin lets main write without it', { arbiter_override: { term: 1 } }, true],

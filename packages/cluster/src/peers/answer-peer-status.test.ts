@@ -111,3 +111,13 @@ test.each([
     expect(answerPeerStatus(main.context).writes_without_lease).toBe(told);
   },
 );
+
+test('a server tells that it has no room or shuts down, so that nobody hands over to it', async () => {
+  await using server = await aServerInMemory({ node_id: 2 });
+  const { context } = server;
+  Object.assign(context, { redis });
+  expect(answerPeerStatus(context)).toMatchObject({ has_no_room: false, is_staying_up: true });
+  context.memory.shutdown = { isDeparting: false, heardBy: new Set() };
+  Object.assign(context.memory, { noRoom: { disk: 'data', temporaryBytes: 0, sinceMs: 0, seenMs: 0 } });
+  expect(answerPeerStatus(context)).toMatchObject({ has_no_room: true, is_staying_up: false });
+});

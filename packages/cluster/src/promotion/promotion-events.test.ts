@@ -7,7 +7,7 @@ import { promoteAndSave } from './promote-database.ts';
 import { eventsOf } from './promotion-events.ts';
 
 /** Returns the events of a promotion of node 2. */
-async function eventsAfter(input: Pick<OperationInput, 'kind' | 'goesBack' | 'between'>) {
+async function eventsAfter(input: Pick<OperationInput, 'kind'> & Partial<OperationInput>) {
   await using server = await aServerInMemory({ node_id: 2, term: 2 });
   const { context } = server;
   const operation = await beginOperation(context, { actor: 'admin', reason: null, phases: [], ...input });
@@ -29,4 +29,13 @@ test.each([
 ])('a promoted server reports as lost: %s', async (_, from, lost) => {
   const events = await eventsAfter({ kind: 'emergency_promotion', between: [from, 2] });
   expect(events.filter(({ type }) => type === 'node_offline').map((event) => event.node_id)).toEqual(lost);
+});
+
+test.each([
+  ['automatic_failover', ['ask_grant'], true],
+  ['automatic_failover', ['promote'], undefined],
+  ['switchover', ['ask_grant'], undefined],
+] as const)('whether main has handed over in a %s with the steps %j', async (kind, phases, wasHandedOver) => {
+  const events = await eventsAfter({ kind, phases });
+  expect(events.at(-1)?.details['was_handed_over']).toBe(wasHandedOver);
 });

@@ -10,6 +10,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { membershipOf, peerOf, recordingLog, temporaryNodeFile } from '../testing/node-file.ts';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
 import { saveMissingPromotion } from './promote-database.ts';
+import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { promotionSteps } from './promotion-steps.ts';
 import { testClock, testRandom } from '../testing/test-clock.ts';
 
@@ -121,3 +122,12 @@ test.each([
     expect(main.membership()).toMatchObject({ ...meanwhile, promotions: [ownPromotion] });
   },
 );
+
+test('a Redis that does not answer delays a promotion by two seconds, and its step counts as skipped', async () => {
+  await using server = await aServerInMemory({ node_id: 2 });
+  const { context, clock } = server;
+  Object.assign(context, { redis: { stopFollowing: () => Promise.withResolvers<void>().promise } });
+  const promoting = promotionSteps.promote_redis?.(context, {} as Operation, context.ending);
+  await clock.runFor(2_000);
+  expect(await promoting).toMatchObject({ skipped: true });
+});

@@ -9,6 +9,7 @@ import { createClusterMemory, type ClusterContext } from '../loops/cluster-conte
 import { beginHandover } from '../state/handover.ts';
 import type { PostgresControlPort, ShutdownRecord } from '../ports/postgres-ports.ts';
 import { shutDatabase } from './shut-database.ts';
+import { senderOfNode } from '../testing/seen-cluster.ts';
 import { testClock } from '../testing/test-clock.ts';
 
 const id = 'aaaaaaaa-0000-4000-8000-000000000000';
@@ -143,4 +144,16 @@ test('a stop that fails by itself says why, and no record is looked for', async 
   await using main = await startShutting({ stop });
   await expect(main.shut()).rejects.toThrow('pg_ctlcluster could not stop');
   expect(main.calls).toEqual(['suspend', 'resume']);
+});
+
+test('safety.md#shutdown: once the machine shuts down, main ends its clients and delivers its WAL twice before it demotes', async () => {
+  await using main = await startShutting({}, 'stop');
+  const { context, calls } = main;
+  Object.assign(context.memory, { shutdown: {} });
+  Object.assign(context.replication, {
+    withoutClients: (work: () => Promise<void>) => (calls.push('withoutClients'), work()),
+    positions: async () => (calls.push('positions'), { currentLsn: 1_000n, senders: [senderOfNode(2)] }),
+  });
+  await main.shut();
+  expect(calls).toEqual(['withoutClients', 'positions', 'positions', 'demote', 'endOfWal']);
 });

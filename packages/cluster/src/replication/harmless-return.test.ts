@@ -82,6 +82,32 @@ test('it waits for a main of its own term', async () => {
   expect(await old.rounds()).toEqual(['main_unsure', 0]);
 });
 
+test.each([
+  ['has written more', { divergence: { ...divergence, own_last_lsn: '0/3002000' } }],
+  ['has no divergence any more', { divergence: null }],
+])('it does not rejoin if it %s when main’s confirmation arrives', async (_, changes) => {
+  await using old = await withoutArbiter();
+  const { context, answers, world } = old;
+  const reply = answers['peerStatus']?.();
+  answers['peerStatus'] = async () => {
+    await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, ...changes }) as typeof now));
+    return reply;
+  };
+  await autoRejoin(context, noLimit);
+  expect(world.scripts).toEqual([]);
+});
+
+test.each(['radacct', 'sign_ins'])('its rows of %s are merged again for the main of a later term', async (table) => {
+  await using old = await withoutArbiter([table]);
+  const { context, world } = old;
+  let merges = 0;
+  old.answers['mergeLostRows'] = () => ((merges += 1), merged);
+  await autoRejoin(context, noLimit);
+  Object.assign(context.memory.merged ?? {}, { term: 1 });
+  await autoRejoin(context, noLimit);
+  expect([merges, world.scripts]).toEqual([2, []]);
+});
+
 test('a long list is merged to its end first', async () => {
   await using old = await withoutArbiter(['radacct', 'fup_counters']);
   const asked: number[] = [];

@@ -163,3 +163,14 @@ test('the admin reads which versions do not fit, and why a candidate does not an
   Object.assign(context.memory.probes.get(2) ?? {}, { lastFailure: 'Its certificate has expired.' });
   expect(why()).toContain('Its certificate has expired.');
 });
+
+test.each(['damaged', 'never promoted automatically'])(
+  'a secondary that is %s comes after one with more lag',
+  (why) => {
+    const { context } = withLags([1_000_000_000n, 999_000_000n]);
+    expect(evaluateSwitchover(context).candidate?.node_id).toBe(2);
+    if (why === 'damaged') Object.assign(context.memory.probes.get(2)?.reply ?? {}, { damage: {} });
+    else Object.assign(context.nodeFile.get().membership ?? {}, { placement: { manual_only_node_ids: [2] } });
+    expect(evaluateSwitchover(context).candidate?.node_id).toBe(3);
+  },
+);

@@ -15,7 +15,7 @@ import type { Membership } from '../ports/node-file.ts';
 import { lagSeenByMain, senderOf } from '../observing/observe-replication.ts';
 import { damageOf, warnOfDamage } from '../observing/damage.ts';
 
-/** If the candidate's lag is longer, the admin has to type the candidate's name (docs/guide/main-is-lost.md). */
+/** If the candidate's lag is longer, the admin has to type the candidate's name (docs/api.md#one-button-one-confirmation). */
 const WARN_LAG_SECONDS = 5;
 
 export interface SwitchoverEvaluation {

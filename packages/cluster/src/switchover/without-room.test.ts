@@ -148,3 +148,12 @@ test('no client is ended for a fence that PostgreSQL would refuse, and the page 
     { name: 'data', why: { sentence: 'Set it to on.' } },
   ]);
 });
+
+test('a refusal that only concerns a planned change does not keep a full main from handing over', async () => {
+  const refusals = [{ code: 'PREPARED_TRANSACTIONS', sentence: 'End them.' }];
+  await using two = await twoServersInMemory({
+    main: { findFullDisk: () => FULL, checkForShutdown: () => ({ refusals }) },
+  });
+  await handOver(two.main.context, 2, why, true);
+  expect([...two.main.operations.values()]).toMatchObject([{ kind: 'hand_over' }]);
+});

@@ -29,7 +29,7 @@ const UNIQUES: Readonly<Record<string, MainsTable['uniques']>> = {
 };
 
 const columnsOf = (world: World, table: string) =>
-  [...(COLUMNS[table] ?? []), ...(world.moreColumns[table] ?? [])].map((name) => ({
+  [...new Set([...(COLUMNS[table] ?? []), ...(world.moreColumns[table] ?? [])])].map((name) => ({
     name,
     is_key: KEYS.includes(name),
     is_counted: KEYS.includes(name),
@@ -70,6 +70,8 @@ function createWorld() {
     secrets: new Map<string, RowValues>(),
     /** Columns that a table has besides the usual ones. */
     moreColumns: {} as Record<string, readonly string[]>,
+    /** What differs from the usual table, such as its references. */
+    tableParts: {} as Record<string, Partial<MainsTable>>,
   };
 }
 type World = ReturnType<typeof createWorld>;
@@ -188,5 +190,6 @@ function tableOf(world: World, name: string): MainsTable {
     update: async (key, values) =>
       void rows.splice(rows.indexOf(fitting(key)[0] ?? {}), 1, { ...fitting(key)[0], ...values }),
     remove: async (key) => void rows.splice(rows.indexOf(fitting(key)[0] ?? {}), 1),
+    ...world.tableParts[name],
   };
 }

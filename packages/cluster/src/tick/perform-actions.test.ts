@@ -120,6 +120,18 @@ test('safety.md#fail-safe: a main that resumes by itself asks the others first, 
   expect(main.calls).not.toContain('replication.promote');
 });
 
+test('safety.md#cannot-save: main does not resume if a probe now finds its disk full, unless the decision knew that', async () => {
+  await using main = await aServerInMemory(
+    {},
+    { replication: { findFullDisk: () => ({ disk: 'data', temporaryBytes: 0 }) } },
+  );
+  await perform(main, { kind: 'resume_main' });
+  expect(main.operations.size).toBe(0);
+  await main.clock.runFor(30_000);
+  await perform(main, { kind: 'resume_main' });
+  expect([...main.operations.values()]).toMatchObject([{ kind: 'resume_main' }]);
+});
+
 test('a secondary that takes over names the first rule of the decision', async () => {
   await using server = await afterLossOfMain();
   await perform(server, { kind: 'fail_over' });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LostTable } from './lost-rows.ts';
-import { countMissingRows } from './missing-rows.ts';
+import { countMissingRows, totalOf } from './missing-rows.ts';
 
 const table = (name: string) => ({ name, created: 4, changed: 2, deleted: 1 }) as LostTable;
 
@@ -11,4 +11,8 @@ test('logs, counters and deleted sessions are not missing, and neither is a row 
     radacct: 6,
     users: 7,
   });
+});
+
+test('adds up the missing rows of all tables', () => {
+  expect(totalOf({ subscribers: 4, invoices: 2 })).toBe(6);
 });

@@ -188,9 +188,49 @@ describe('the data of this server', () => {
       whyMainMayHaveMore(candidateView({ database: database ?? {} }))?.sentence;
     expect(why({ mainsEnd: noteCouldWrite(known, NOW_MS) })).toMatch(/^Main could write for another 100 s/);
     expect(why({ mainsEnd: { ...known, absence } })).toMatch(/^This server was away for 60 min/);
+    expect(whyMainMayHaveMore(candidateView({ self: { mustCatchUp: true } }))?.sentence).toMatch(/after the shutdown/);
     expect(whyMainMayHaveMore(candidateView(record('sync', [2], acknowledged)))).toBeNull();
     for (const nothing of [{ mainsEnd: known }, stale, { mainsEnd: null }, { heldLsn: null }]) {
       expect(why(nothing), Object.keys(nothing).join()).toBeUndefined();
     }
   });
+});
+
+const blockersOf = (asker: Asker, changes: Changes) =>
+  whatBlocks(asker, candidateView(changes)).map(({ code }) => code);
+
+test.each([
+  [true, ['main_answers']],
+  [false, []],
+])(
+  'with an arbiter, a main that answers blocks only if it writes without a lease (%s)',
+  (writesWithoutLease, blockers) => {
+    expect(blockersOf('automatic', { peer: { apiSilent: false, writesWithoutLease } })).toEqual(blockers);
+  },
+);
+
+test('main’s arbiter blocks only a server that has no login there', () => {
+  const peer = { hasArbiter: true };
+  expect(blockersOf('automatic', { peer, arbiter: null })).toEqual(['arbiter_missing']);
+  expect(blockersOf('automatic', { peer })).toEqual([]);
+});
+
+test.each<[string, Asker, Changes]>([
+  ['manual_only', 'automatic', { self: { isManualOnly: true } }],
+  ['not_caught_up', 'automatic', { self: { mustCatchUp: true } }],
+  ['shutting_down', 'planned', { self: { shutdown: 'departing' } }],
+  ['arbiter_missing', 'automatic', { arbiter: null, peer: { hasArbiter: true } }],
+])('the blocker %s has a sentence', (code, asker, changes) => {
+  expect(whatBlocks(asker, candidateView(changes))).toContainEqual(
+    expect.objectContaining({ code, sentence: expect.any(String) as string }),
+  );
+});
+
+test('a full disk is named once, also if a probe has failed on it', () => {
+  const disks: DiskSpace[] = [{ name: 'data', usedPercent: 100, freeBytes: 0, lastsMs: null }];
+  const noRoom = { disk: 'data', forMs: 0, temporaryBytes: 0, hasHandOverFailed: false } as const;
+  const blockers = whatBlocks('planned', candidateView({ database: { disks, noRoom } }));
+  expect(blockers.filter(({ code }) => code === 'disk_full')).toMatchObject([
+    { sentence: expect.stringContaining('100 % full') as string },
+  ]);
 });

@@ -19,3 +19,11 @@ test.each([false, true])('the last record of a silent arbiter proves nothing (si
   const view = candidateView({ policy: { durability: 'sync' }, arbiter });
   expect([isSyncInForce(view), hasEveryCommit(view)]).toEqual([!silent, !silent]);
 });
+
+test.each([
+  ['has lost acknowledged WAL', MAINS_END + 1_000_000n],
+  ['does not know what it has acknowledged', null],
+])('a server that %s may lack commits', (_, acknowledgedLsn) => {
+  const arbiter = { durability: { state: 'sync', nodeIds: [2] }, acknowledgedLsn } as const;
+  expect(hasEveryCommit(candidateView({ policy: { durability: 'sync' }, arbiter }))).toBe(false);
+});

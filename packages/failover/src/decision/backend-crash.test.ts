@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { asMain, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
+import { asMain, candidateView, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
+import { survivedBackendCrash } from './backend-crash.ts';
 
 function afterCrash({ database, peer, self, ...rest }: Changes = {}) {
   return kinds(
@@ -28,4 +29,14 @@ test.each<[string, Changes]>([
   ['with an arbiter, which alone knows the lease', { arbiter: { silent: true } }],
 ])('safety.md#backend-crash: main does not resume %s', (_, changes) => {
   expect(afterCrash(changes)).not.toContain('resume_main');
+});
+
+test.each<[string, Changes, boolean]>([
+  ['nobody answers', {}, true],
+  ['there is an arbiter', { arbiter: {} }, false],
+  ['one of two secondaries denies that it is main', { otherPeer: { confirmsMain: false } }, false],
+  ['main has taken no write since its boot', { database: { wasWritableMs: null } }, false],
+])('safety.md#backend-crash: whether main may go on 20 s after its boot if %s', (_, changes, mayGoOn) => {
+  const view = candidateView({ arbiter: null, database: { wasWritableMs: 19_000 }, ...changes });
+  expect(survivedBackendCrash({ ...view, nowMs: 20_000 })).toBe(mayGoOn);
 });

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { whatBlocks, whatWarnsAdmin } from '../blockers/find-blockers.ts';
 import { asSecondaryAlone, candidateView, codes, kinds, NOW_MS, type Changes } from '../testing/test-observation.ts';
 import type { IsolationFacts } from './observation.ts';
+import { silenceOf } from './silence.ts';
 
 const well: IsolationFacts = {
   isolatedSinceMs: null,
@@ -31,7 +32,7 @@ test.each([
     whatBlocks(asker, view).some((blocker) => blocker.code === code),
   );
   expect(askers).toEqual(['automatic']);
-  expect(whatWarnsAdmin(view).map((warning) => warning.code)).toEqual([code]);
+  expect(whatWarnsAdmin(view)).toMatchObject([{ code, sentence: expect.any(String) as string }]);
 });
 
 test('the block is announced after the real silence, however often the network has returned', () => {
@@ -65,9 +66,25 @@ test('after an outage, a secondary with more WAL still goes first', () => {
 test.each([
   ['counts anew', { countsAnew: true }, 'async', ['other_is_ahead']],
   ['counted anew when it fell silent', { countsAnew: true, apiSilent: true }, 'async', []],
+  ['does not take over', {}, 'sync', []],
   ['reaches no witness', { isIsolated: true }, 'async', []],
   ['reaches no witness', { isIsolated: true }, 'sync', ['other_is_ahead']],
 ] as const)('after the usual wait for a secondary with more WAL that %s (%j, %s)', (_, peer, durability, blockers) => {
   const otherPeer = { receivedLsn: 2n ** 60n, walFlows: false, ...peer };
   expect(codes(decideWith({}, { otherPeer, policy: { durability } }))).toEqual(blockers);
+});
+
+test('a short outage and another path to main block nothing while main’s panel answers', () => {
+  const blockers = codes(decideWith({ ...isolated, ...elsewhere }, { peer: { apiSilent: false } }));
+  expect(blockers).toContain('main_answers');
+  expect(blockers).not.toContain('no_witness');
+  expect(blockers).not.toContain('main_answers_elsewhere');
+});
+
+test.each([
+  ['without an arbiter, from the end of a pause', null, 5_000],
+  ['with an arbiter, also during a pause', {}, 200_000],
+])('main’s silence counts %s', (_, arbiter, countedMs) => {
+  const view = candidateView({ arbiter, self: { pauseEndedMs: NOW_MS - 5_000 } });
+  expect(silenceOf(view, view.policy).countedMs).toBe(countedMs);
 });

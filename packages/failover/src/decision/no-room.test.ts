@@ -81,3 +81,9 @@ test('a server that cannot fill a file gets no switchover, but may replace a dea
   ]);
   expect(whatBlocks('hand_over', view)).toEqual([]);
 });
+
+test('after a reboot, a read-only main compares its WAL before it hands over, and one that takes writes need not', () => {
+  const self = { machineRestarted: true };
+  expect(ruleOf({ self, database: { ...readOnly, endOfWal: null } })).not.toBe(90);
+  expect(ruleOf({ self, database: { endOfWal: null } })).toBe(90);
+});

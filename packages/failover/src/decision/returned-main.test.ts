@@ -179,6 +179,11 @@ test('a main that has lost nothing has no heir and says nothing about a loss', (
   expect([heirOf(view), sayWhatIsLost(view).sentence, sayComparing(view)]).toEqual([null, '', null]);
 });
 
+test('main hands over to nobody if only an admin may promote the server that holds the most', () => {
+  const peer = { ...more, replayedLsn: more.replayedLsn + 1n, isManualOnly: true };
+  expect(returned({ peer, otherPeer: more }).actions).toEqual([]);
+});
+
 test('one that only an admin may promote is no heir, and gives way to one that holds the same', () => {
   const peer = { ...more, isManualOnly: true };
   expect(returned({ peer }).actions).toEqual([]);

@@ -44,3 +44,10 @@ test.each<[string, Changes]>([
 test('a server that was shut down does not take over before it has caught up', () => {
   expect(codes(asSecondaryAlone({ self: { mustCatchUp: true } }))).toEqual(['not_caught_up']);
 });
+
+test('the survivor says what it waits for', () => {
+  expect(afterBoot({ self: { startedMs: NOW_MS - 10_000 } }).sentence).toContain('resumes by itself in 20');
+  expect(afterBoot({ isolation: { ...connected, isolatedSinceMs: NOW_MS } }).sentence).toContain(
+    'when it reaches a witness',
+  );
+});

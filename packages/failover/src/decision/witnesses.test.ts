@@ -55,3 +55,15 @@ test.each([
     longOutageEndedMs,
   });
 });
+
+test('a new witness is not taken if there are enough', () => {
+  const known = ['1', '2', '3', '4', '5', '6', '7', '8'];
+  expect(witnessesAfter(known, [round(1, true), round(2, true), round(3, true)])).toEqual(known);
+});
+
+test('an answer ends no outage if there was none', () => {
+  expect(noteReachability(unknownReachability, round(60_000, true), 60_100)).toEqual({
+    ...unknownReachability,
+    answeredMs: 60_000,
+  });
+});

@@ -3,9 +3,12 @@ import { describe, expect, test } from 'vitest';
 import {
   beginReign,
   endToSave,
+  knownAtMs,
+  markUndated,
   noteAbsence,
   noteAtLeast,
   noteCouldWrite,
+  noteIsolation,
   noteLostWal,
   notePosition,
   noteReceiverMessage,
@@ -210,4 +213,23 @@ describe('safety.md#fresh: the time of main’s promotion', () => {
   ])('changes nothing if %s', (_, forkLsn, beganMs) => {
     expect(noteReignBegan(known, forkLsn, beganMs)).toEqual(known);
   });
+});
+
+test('WAL that arrives after an isolation counts as written when the isolation began', () => {
+  const end = notePosition(noteIsolation(known, 4_000, 64_000), 400n, 65_000);
+  expect(samplesOf(end).at(-1)).toEqual([400, 4_000]);
+});
+
+test.each([3_000, 2_000])('an isolation adds nothing if it ends at %i, and main was asked at 3000', (nowMs) => {
+  expect(noteIsolation(known, 1_000, nowMs)).toEqual(known);
+});
+
+test('a position from a record of unknown age keeps the earlier time only if it adds no WAL', () => {
+  const afterRecord = (lsn: bigint, before: MainsEnd | null) => markUndated(notePosition(known, lsn, 9_000), before);
+  expect([afterRecord(300n, known), afterRecord(400n, known), afterRecord(300n, null)].map(knownAtMs)).toEqual([
+    3_000,
+    null,
+    null,
+  ]);
+  expect(knownAtMs(notePosition(afterRecord(400n, known), 400n, 10_000))).toBe(10_000);
 });

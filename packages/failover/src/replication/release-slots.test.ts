@@ -18,6 +18,8 @@ test.each<[string, Partial<SlotFacts>, string[]]>([
   ['the disk is full', { disk: { freeBytes: 0, usedPercent: 100 } }, ['a']],
   ['there is space', { disk: spacious }, []],
   ['a small disk has space', { disk: { freeBytes: 3e8, usedPercent: 90 } }, []],
+  ['exactly the reserve is free', { disk: { freeBytes: 1e9, usedPercent: 99 } }, []],
+  ['a release just doubles the space', { keptFromLsn: GB + 900_000_000n }, ['a']],
   ['a burst would fill the space', { disk: spacious, burstBytes: 1e9 }, ['a']],
   ['recycled files take the next WAL', { recycledBytes: 5e8 }, []],
   ['the slot is active or foreign', { slots: [slot('a', 1n, false)] }, []],

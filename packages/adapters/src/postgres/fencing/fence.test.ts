@@ -1,10 +1,11 @@
 /** Tests a fence beside a promotion that ends at the worst moment (docs/safety.md#fence). PostgreSQL is in memory. */
-import { expect, test } from 'vitest';
+import pg from 'pg';
+import { expect, test, vi } from 'vitest';
 import { testClock } from '@proxpanel/cluster/testing/test-clock';
 import type { DatabasePool } from '../connections/pool.ts';
 import { movingClock } from '@proxpanel/cluster/testing/moving-clock';
 import { Fault } from '@proxpanel/contracts/fault';
-import { cancelPromotion, fence } from './fence.ts';
+import { cancelPromotion, fence, untilInRecovery } from './fence.ts';
 
 /** Creates a standby without standby.signal. Its promotion ends directly before or after the command at `promotedAt`. */
 function aStandby(promotedAt: number, when: 'before' | 'after') {
@@ -194,3 +195,21 @@ test('safety.md#fence: a backend that outlives its own kill is told, because Pos
   const pool = { clock: testClock(), query, session } as unknown as DatabasePool;
   await expect(fence(pool, () => 'psql', signal)).rejects.toMatchObject({ code: 'HOST_FAULT' });
 });
+
+test.each([
+  ['in recovery', 'on', undefined],
+  ['writable', 'off', expect.objectContaining({ code: 'HOST_FAULT' }) as unknown],
+])(
+  'safety.md#cannot-save: a PostgreSQL without room for a session tells a WAL sender that it is %s',
+  async (_, hotStandby, outcome) => {
+    const rows = [{ in_hot_standby: hotStandby, xlogpos: '0/3000028' }];
+    using _connect = vi.spyOn(pg.Client.prototype, 'connect').mockResolvedValue(undefined);
+    using _query = vi.spyOn(pg.Client.prototype, 'query').mockResolvedValue({ rows } as never);
+    const clock = movingClock({ bootId: 'boot', bootMs: 0, wallMs: 0 });
+    const query = () => Promise.reject(new pg.DatabaseError('could not write init file', 0, 'error'));
+    const pool = { clock, query, targets: () => [{}] } as unknown as DatabasePool;
+    const waiting = untilInRecovery(pool, 1_000, signal).catch((error: unknown) => error);
+    await clock.runFor(2_000);
+    expect(await waiting).toEqual(outcome);
+  },
+);

@@ -11,6 +11,7 @@ import { planMerge } from './plan-merge.ts';
 import { readAddedRows } from './read-added-rows.ts';
 import { readOptions } from './read-options.ts';
 import { requireList } from './read-lost-rows.ts';
+import { BATCH_ROWS } from './row-task.ts';
 import { pick } from './row-values.ts';
 import { settleRepeats } from './settle-repeats.ts';
 
@@ -313,6 +314,8 @@ test.each<[RowValues | null, RowValues | null, boolean]>([
   [RENEWAL, RENEWAL, true],
   [{ service_id: '2' }, { service_id: '2' }, true],
   [{ note: 'a' }, {}, true],
+  [{ note: 'a', username: 'anna.k' }, { note: 'b' }, true],
+  [{ reseller_id: null }, { reseller_id: null }, false],
   [{ note: '' }, { note: 'b' }, true],
   [{ note: '' }, {}, false],
   [{ note: 'a' }, null, true],
@@ -385,4 +388,29 @@ test('a new row that was added from another list and deleted comes back under th
   world.origins.set('e1', '40');
   expect(await keep('old')).toMatchObject({ new_key: { id: '40' } });
   expect(anna()).toMatchObject({ id: '40', ...RENEWAL });
+});
+
+test('a new row is listed if main has another one under its id, although the journal shows no later change', () => {
+  const found = { ...created('subscribers', ANNA, { earlier: {} }), place: null, may_be_new: false };
+  const version = { act: 'created', main: { ...ANNA, username: 'omar' }, is_changed_on_main: true } as const;
+  expect(asLostRow(found, version)).toMatchObject({ old: ANNA });
+});
+
+test('a list counts its renewals, and a session that both servers have deleted is no gap', () => {
+  const counter = createRowCounter();
+  const place = { place: null, may_be_new: false };
+  for (const row of [changed(RENEWAL), changed(RENEWAL)]) counter.add({ ...row, ...place }, row);
+  counter.add({ ...created('radacct', {}, { act: 'deleted', old: null }), ...place }, null);
+  expect(counter.tables([{ name: 'subscribers', sql_name: 'subscribers', columns: [] }])).toMatchObject([
+    { renewed: 2 },
+  ]);
+  expect(counter.unknownRows()).toBe(0);
+});
+
+test('main notes by itself only the rows of which it has every entry, also in several batches', async () => {
+  const whole = Array.from({ length: BATCH_ROWS + 1 }, () => changed({ note: 'a' }));
+  const { context, world, id } = await aSplit([changed({ note: 'b' }, { entries: ['e1', 'e2'] }), ...whole], {});
+  world.origins.set('e1', '9');
+  await settleRepeats(context, requireList(context, id));
+  expect(world.added).toMatchObject(whole.map((_, number) => ({ number, was_there: true, new_key: null })));
 });

@@ -1,50 +1,12 @@
 /** What main asks about, and what it leaves alone (docs/failover.md#decisions). `decisions.pg.test.ts` has the usual cases. */
-import { hash } from 'node:crypto';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { RowValues, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
-import { aMainWithLists, created } from '../../testing/main-with-lists.ts';
-import { addAllRows } from './add-all-rows.ts';
-import { addLostRow } from './add-lost-row.ts';
+import { created } from '../../testing/main-with-lists.ts';
+import { ANNA, aSplit, MAINS_ANNA, sold } from '../../testing/split-in-memory.ts';
 import { answerDuplicates } from './answer-duplicates.ts';
 import { offerRenewals } from './further-renewals.ts';
 import { giveUpRows } from './give-up-rows.ts';
-import { readOptions } from './read-options.ts';
 import type { Adding } from '../../ports/lost-row-ports.ts';
-
-/** @param rows oldest first, so the last one has the number 0. */
-async function aSplit(rows: StoredRow[], tables: Record<string, RowValues[]>) {
-  const main = await aMainWithLists();
-  onTestFinished(() => main[Symbol.asyncDispose]());
-  const { context, world } = main;
-  Object.assign(context, { seal: { prove: (_: string, text: string) => hash('sha256', text) } });
-  world.moreColumns['subscribers'] = ['note', 'fixed_ip', 'password_sealed', 'expires_at', 'updated_at'];
-  world.moreColumns['users'] = ['role', 'is_active', 'password_hash', 'second_factor', 'sessions_valid_from'];
-  Object.assign(world.tables, tables);
-  const id = main.receive(rows, { uses_journal: true });
-  const all = { preview: false, after: 0, with_changes: true, with_questions: true };
-  return {
-    ...{ context, world, id },
-    add: (number: number, body: object = {}) =>
-      addLostRow(context, id, { number, with_new_key: true, ...body }, 'rania'),
-    addAll: () => addAllRows(context, id, all, 'rania'),
-    options: async (number: number) => (await readOptions(context, id, { number })).options,
-  };
-}
-
-const ANNA = {
-  id: '1',
-  username: 'anna',
-  created_at: 'old',
-  row_version: '0',
-  note: '',
-  fixed_ip: null,
-  expires_at: null,
-  updated_at: 'then',
-  password_sealed: 'hidden:a',
-};
-const MAINS_ANNA = { ...ANNA, id: '5', created_at: 'main', password_sealed: 'hidden:b' };
-const sold = (values: RowValues = {}, more: Partial<StoredRow> = {}): StoredRow =>
-  created('subscribers', { ...ANNA, ...values }, { earlier: {}, sealed: { password_sealed: 'secret' }, ...more });
 
 describe('equal rows', () => {
   test.each<[string, StoredRow, RowValues, string, boolean]>([
@@ -101,6 +63,14 @@ describe('equal rows', () => {
 });
 
 describe('a row that waits', () => {
+  test('for the change that frees its name is asked once that is given up', async () => {
+    const renamed = sold({ ...MAINS_ANNA, username: 'omar' }, { act: 'changed', earlier: { username: 'anna' } });
+    const split = await aSplit([renamed, sold()], { subscribers: [MAINS_ANNA] });
+    expect(await split.addAll({ with_changes: false })).toMatchObject({ questions: [], waiting: 1 });
+    await giveUpRows(split.context, split.id, { number: 1 }, 'rania');
+    expect(await split.addAll()).toMatchObject({ questions: [{ number: 0 }], waiting: 0 });
+  });
+
   test('for the deletion that frees its name is asked once that is given up', async () => {
     const deleted = created('subscribers', {}, { act: 'deleted', old: null, main: MAINS_ANNA, earlier: MAINS_ANNA });
     const split = await aSplit([deleted, sold()], { subscribers: [MAINS_ANNA] });
@@ -133,6 +103,21 @@ test('a changed row whose new name is taken gets another one, and is never the s
   await expect(split.add(0, { instead: { note: 'x' } })).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
   await split.add(0, { instead: { username: ' anna-3 ' } });
   expect(split.world.tables['subscribers']?.[0]).toMatchObject({ id: '1', username: 'anna-3' });
+});
+
+test('two subscribers who swap their names do not wait for each other', async () => {
+  const renamed = (id: string, from: string, username: string) =>
+    sold({ id, username }, { act: 'changed', earlier: { username: from } });
+  const split = await aSplit([renamed('1', 'anna', 'omar'), renamed('2', 'omar', 'anna')], {
+    subscribers: [ANNA, { ...ANNA, id: '2', username: 'omar' }],
+  });
+  expect(await split.addAll()).toMatchObject({ questions: [{ number: 1 }, { number: 0 }], waiting: 0 });
+});
+
+test('Add all repeats no change unless it is asked to', async () => {
+  const split = await aSplit([sold({ note: 'x' }, { act: 'changed', earlier: { note: '' } })], { subscribers: [ANNA] });
+  await split.addAll({ with_changes: undefined });
+  expect(split.world.tables['subscribers']).toEqual([ANNA]);
 });
 
 test('without the journal, two renewals to one date are not taken for one', async () => {
@@ -238,5 +223,58 @@ describe('two renewals', () => {
     const versions = { earlier: { expires_at: day(before) }, old, main: version(150) };
     const offers = await offerRenewals(adding as Adding, versions, 'main', areApart);
     expect([offers.renews_to, offers.renews_all_to]).toEqual([day(180), all === undefined ? all : day(all)]);
+  });
+});
+
+describe('several renewals on each server', () => {
+  const day = (number: number): string => `2040-01-${String(number)}T00:00:00.000Z`;
+  // This service is valid for one day.
+  const version = (expiry: number) => ({ ...ANNA, service_id: '1', row_version: '2', expires_at: day(expiry) });
+  const edits = { entries: ['e1', 'e2'], entry_columns: [['expires_at'], ['expires_at']] };
+  const renewed = (more: Partial<StoredRow>) =>
+    sold(version(12), { act: 'changed', earlier: { expires_at: day(10) }, ...more });
+
+  test.each([{}, edits])('are added up on request (%j)', async (more) => {
+    const split = await aSplit([renewed(more)], { subscribers: [version(13)] });
+    expect(await split.conflicts(0)).toMatchObject([{ renews_to: day(14), renewals: 2, renews_all_to: day(15) }]);
+    await split.keep(0, 'renew_all');
+    expect(split.world.tables['subscribers']).toMatchObject([{ expires_at: day(15) }]);
+  });
+
+  test('are not added up if main has one of them already', async () => {
+    const split = await aSplit([renewed(edits)], { subscribers: [version(13)] });
+    split.world.origins.set('e1', '1');
+    await expect(split.keep(0, 'renew_all')).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+  });
+
+  test('raise the row’s version also if main’s values stay, so that no open form saves over them', async () => {
+    const split = await aSplit([renewed({})], { subscribers: [version(13)] });
+    await split.keep(0, 'main');
+    expect(split.world.tables['subscribers']).toMatchObject([{ expires_at: day(13), row_version: '3' }]);
+  });
+});
+
+describe('a payment from a list with a gap', () => {
+  const gaps = [{ code: 'too_many', sentence: 'Too many.' }];
+  const reseller = { username: 'north', created_at: 'old' };
+  const paid = (more: Partial<StoredRow>) =>
+    created('reseller_transactions', { id: '1', reseller_id: '3', amount_minor: '5' }, more);
+  const south = { id: '3', username: 'south', role: 'reseller', created_at: 'main' };
+
+  test('keeps its reseller’s id if the list does not name the reseller', async () => {
+    const split = await aSplit([paid({})], { users: [south] }, { gaps });
+    await split.add(0);
+    expect(split.world.tables['reseller_transactions']).toMatchObject([{ reseller_id: '3' }]);
+  });
+
+  test('follows a listed reseller to another name and id', async () => {
+    const split = await aSplit(
+      [created('users', { ...south, ...reseller }), paid({ reseller })],
+      { users: [south] },
+      { gaps },
+    );
+    await split.add(1, { instead: { username: 'north-2' } });
+    await split.add(0);
+    expect(split.world.tables['reseller_transactions']).toMatchObject([{ reseller_id: '901' }]);
   });
 });

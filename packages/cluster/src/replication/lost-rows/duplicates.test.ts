@@ -1,10 +1,12 @@
 /** Which rows main has already, may have, or lacks (docs/safety.md#duplicates). `money-after-failover.pg.test.ts` has the SQL. */
 import type { RequestKey, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
+import type { VerifiedPeer } from '../../ports/peer-ports.ts';
 import { aMainWithLists, created } from '../../testing/main-with-lists.ts';
 import { addAllRows } from './add-all-rows.ts';
 import { addLostRow } from './add-lost-row.ts';
 import { giveUpRows } from './give-up-rows.ts';
+import { acceptMerge } from './merge-harmless-list.ts';
 import { readAddedRows } from './read-added-rows.ts';
 import { requireList } from './read-lost-rows.ts';
 import { settleRepeats } from './settle-repeats.ts';
@@ -229,4 +231,111 @@ test('a payment that was typed again gets the lost key, with main’s id', async
   main.world.tables['reseller_transactions'] = [payment(34)];
   await main.add(id, 0, 'already_there');
   expect(main.world.keys.get('k')).toEqual(main.keyOf('k', 0, { id: 34 }));
+});
+
+test('a repeated payment for the same reseller is already there, and keeps its id if main’s is the same', async () => {
+  await using main = await aMain();
+  const reply = { id: 1, reseller_id: 3 };
+  const id = main.receive([paid(1, main.keyOf('k', 0, reply))]);
+  main.commit(main.keyOf('k', 1, reply));
+  expect(await main.add(id, 0)).toMatchObject({ was_there: true, new_key: null });
+});
+
+test('a repeated deletion is already there', async () => {
+  await using main = await aMain();
+  const more = { act: 'deleted', old: null, main: invoice(1, 7), requests: [main.keyOf('k', 0, { subscriber_id: 7 })] };
+  const id = main.receive([created('invoices', {}, more as Partial<StoredRow>)]);
+  main.commit(main.keyOf('k', 1, { subscriber_id: 7 }));
+  expect(await main.add(id, 0)).toMatchObject({ was_there: true });
+});
+
+test('a repeated change does not give its row the id in main’s reply', async () => {
+  await using main = await aMain();
+  const id = main.receive([{ ...paid(1, main.keyOf('k', 0, { id: 1 })), act: 'changed' }]);
+  main.commit(main.keyOf('k', 1, { id: 34 }));
+  expect(await main.add(id, 0)).toMatchObject({ was_there: true, new_key: null });
+});
+
+test.each([
+  ['is about another row', { id: 2 }, { id: 34 }],
+  ['names no row', null, null],
+])('a new row is only suspected if the reply to its repeated request %s', async (_, lost, mains) => {
+  await using main = await aMain();
+  const id = main.receive([paid(1, main.keyOf('k', 0, lost))]);
+  main.commit(main.keyOf('k', 1, mains));
+  await expect(main.add(id, 0)).rejects.toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+});
+
+test('main’s key with the same expiry and another request raises a suspicion', async () => {
+  await using main = await aMain();
+  const id = main.receive([paid(1, main.keyOf('k', 0, { id: 1 }))]);
+  main.commit(main.keyOf('k', 0, { id: 1 }, 'other'));
+  await expect(main.add(id, 0)).rejects.toMatchObject({ code: 'CONFIRMATION_NEEDED' });
+});
+
+test('a stored reply gets main’s ids only where it named this row and its present subscriber', async () => {
+  await using main = await aMain();
+  const requests = [
+    main.keyOf('moved', 0, { id: 34, subscriber_id: 6 }),
+    main.keyOf('other', 0, { id: 2, subscriber_id: 7 }),
+  ];
+  const id = main.receive([created('subscribers', anna), created('invoices', invoice(34, 7), { requests })]);
+  main.world.tables['subscribers'] = [{ ...anna, username: 'stranger' }];
+  await main.addAll(id);
+  expect([...main.world.keys.values()]).toEqual(requests);
+});
+
+test('a row that waits for its subscriber does not keep main from noting the other repeats', async () => {
+  await using main = await aMain();
+  const [forAnna, other] = [{ id: 1, subscriber_id: 7 }, { id: 2 }];
+  const id = main.receive([
+    created('subscribers', anna),
+    created('invoices', invoice(2, null), { requests: [main.keyOf('other', 0, other)] }),
+    created('invoices', invoice(1, 7), { requests: [main.keyOf('k', 0, forAnna)] }),
+  ]);
+  for (const key of [main.keyOf('k', 1, forAnna), main.keyOf('other', 1, other)]) main.commit(key);
+  await settleRepeats(main.context, requireList(main.context, id));
+  expect(main.world.added).toMatchObject([{ number: 1, was_there: true }]);
+});
+
+test('main merges the new and the changed sessions of a harmless list without an admin', async () => {
+  await using main = await aMain();
+  const session = (id: string, time: string) => ({
+    radacctid: id,
+    acctuniqueid: id,
+    username: 'anna',
+    nasipaddress: '10.0.0.1',
+    acctupdatetime: `2026-01-01 ${time}:00+00`,
+  });
+  main.world.tables['radacct'] = [session('3', '12:00')];
+  const rows = [
+    created('radacct', session('3', '12:05'), { act: 'changed' }),
+    created('radacct', session('4', '12:05')),
+  ];
+  const caller = { nodeId: 1, usedPreviousSecret: false } as VerifiedPeer;
+  await acceptMerge(main.context, { list_id: main.receive(rows), after: 0 }, caller);
+  expect(main.world.tables['radacct']).toMatchObject([session('3', '12:05'), { acctuniqueid: '4' }]);
+  expect(main.world.added).toMatchObject([{ by: 'system' }, { by: 'system' }]);
+});
+
+test('a row with several edits is already there on the admin’s word if main has all their keys', async () => {
+  await using main = await aMain();
+  const edits = { act: 'changed' as const, entries: ['e1', 'e2'], entry_columns: [['amount_minor'], ['amount_minor']] };
+  const id = main.receive([{ ...paid(1, main.keyOf('one', 0, null), main.keyOf('two', 0, null)), ...edits }]);
+  for (const key of ['one', 'two']) main.commit(main.keyOf(key, 1, null, 'other'));
+  expect(await main.add(id, 0, 'already_there')).toMatchObject({ was_there: true });
+});
+
+test.each([
+  ['is already there', '0', { was_there: true }],
+  ['needs a choice if the old main has changed it since', '1', { code: 'ROW_CHANGED' }],
+])('an account whose creation was repeated %s', async (_, version, outcome) => {
+  await using main = await aMain();
+  Object.assign(main.context, { seal: { prove: () => 'code' } });
+  main.world.moreColumns['users'] = ['note', 'row_version'];
+  const account = { id: '3', username: 'karim', note: 'old', row_version: version };
+  main.world.tables['users'] = [{ ...account, id: '9', note: 'main' }];
+  const id = main.receive([created('users', account, { requests: [main.keyOf('k', 0, { id: 3 }), null] })]);
+  main.commit(main.keyOf('k', 1, { id: 9 }));
+  expect(await main.add(id, 0, 'already_there').catch((error: unknown) => error)).toMatchObject(outcome);
 });

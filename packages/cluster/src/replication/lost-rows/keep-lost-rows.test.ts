@@ -3,10 +3,12 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { FoundRow, LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { expect, test } from 'vitest';
 import type { MissingRows } from '../../ports/lost-row-ports.ts';
+import { requireMembership } from '../../state/membership.ts';
 import { peerOf } from '../../testing/node-file.ts';
 import { anOldMain, divergence, foundRow } from '../../testing/old-main-in-memory.ts';
 import { keepLostRows } from './keep-lost-rows.ts';
 import { countOf } from './lost-row.ts';
+import { makeList } from './make-list.ts';
 
 const noLimit = new AbortController().signal;
 const rowWith = (username: string, changes: Partial<FoundRow> = {}): FoundRow => ({
@@ -113,6 +115,7 @@ test.each([
   [{ isStartRemoved: true }, 'start_removed'],
   [{ leftOut: 1 }, 'too_many'],
   [{ vanished: 1 }, 'unknown_rows'],
+  [{ accountingVanished: 1 }, 'unknown_rows'],
   [{ removedTables: 1 }, 'removed_tables'],
   [{ structure: 1 }, 'structure'],
   [{ elsewhere: 1 }, 'other_databases'],
@@ -197,4 +200,34 @@ test('an unsigned reply means "no journal" only from a main that does not offer 
   await expect(keepLostRows(context, noLimit)).rejects.toThrow('A proxy.');
   context.memory.probes.set(1, { reply: {} } as never);
   expect(await keepLostRows(context, noLimit)).toMatchObject({ gaps: [] });
+});
+
+test.each([
+  ['a list of lost rows', 'takeLostRows', {}, true],
+  ['main’s last list before going back', 'takeComparedRows', { operationId: 'going back' }, true],
+  ['a comparison', 'takeComparedRows', {}, false],
+] as const)('whether %s has the passwords', async (_, route, more, hasPasswords) => {
+  await using old = await anOldMain();
+  const { context, server, world } = old;
+  const sealed = { password_sealed: 'secret' };
+  world.found = [rowWith('anna', { sealed })];
+  for (const { answers } of server.members.values()) answers[route] = answers['takeLostRows'] ?? (() => undefined);
+  await makeList(context, requireMembership(context.nodeFile.get()), {
+    ...{ other: peerOf(1), route, files: context.lostRowFiles, gapsOf: () => [], ...more },
+    ...{ read: { fork: 1n, end: 2n, signal: noLimit }, head: { fork_lsn: '0/1', last_lsn: '0/2' } },
+  });
+  expect(world.sent[0]?.rows.map((row) => row.sealed)).toEqual([hasPasswords ? sealed : undefined]);
+});
+
+test('a list says when the histories parted, by which main finds its own new payments', async () => {
+  await using old = await anOldMain();
+  const { lostRows } = old.context;
+  const { read } = lostRows;
+  const forkedAt = '2040-01-01T10:00:00.000Z';
+  lostRows.read = async (options) => ({ ...(await read(options)), forkedAt });
+  expect(await keepLostRows(old.context, noLimit)).toMatchObject({ forked_at: forkedAt, next_xid: 7 });
+
+  lostRows.read = read;
+  Object.assign(old.world, { lists: [], found: [] });
+  expect(await keepLostRows(old.context, noLimit)).not.toHaveProperty('forked_at');
 });

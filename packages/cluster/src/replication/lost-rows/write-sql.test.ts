@@ -1,6 +1,6 @@
 /** Tests the SQL for rows of an old main. `lost-rows.pg.test.ts` runs such a file on a real main. */
-import type { LostRow, LostRowList, LostTable } from '@proxpanel/contracts/cluster/lost-rows';
-import { expect, test } from 'vitest';
+import type { LostRow, LostRowList, LostTable, RowValues, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
+import { describe, expect, test } from 'vitest';
 import { asSql } from './write-sql.ts';
 
 const column = { is_key: false, is_counted: false, is_generated: false };
@@ -82,13 +82,13 @@ test('what a person must decide is one line of comment, whatever the row contain
 });
 
 /** Returns the lines of the whole file. Each table has those of `rows` that have its name. */
-async function fileOf(tables: readonly LostTable[], rows: readonly LostRow[], gaps: LostRowList['gaps'] = []) {
+async function fileOf(tables: readonly LostTable[], rows: readonly StoredRow[], gaps: LostRowList['gaps'] = []) {
   const rowsIn = async function* ({ name }: LostTable) {
     yield [];
     yield rows.filter((each) => each.table === name);
   };
   let text = '';
-  for await (const piece of asSql({ ...list, gaps }, tables, rowsIn)) text += piece;
+  for await (const piece of asSql({ ...list, tables: [...tables], gaps }, tables, rowsIn)) text += piece;
   return text.split('\n');
 }
 
@@ -139,4 +139,110 @@ test('a row whose secret is required is only a comment', async () => {
   expect(lines.filter((line) => line.includes('INSERT'))).toEqual([
     expect.stringMatching(/^-- This row needs a secret/),
   ]);
+});
+
+describe('a statement about an invoice or a payment', () => {
+  const tableOf = (name: string, names: string[], more: Partial<LostTable> = {}): LostTable => ({
+    ...{ ...table, name, sql_name: name, ...more },
+    columns: names.map((each) => ({ ...column, name: each, is_key: each === 'id' })),
+  });
+  const references = [
+    { table: 'subscribers', sql_name: 'subscribers', columns: [['subscriber_id', 'id']] as [string, string][] },
+  ];
+  const tables = [
+    tableOf('services', ['id']),
+    tableOf('subscribers', ['id', 'username']),
+    tableOf('invoices', ['id', 'subscriber_id', 'amount_minor'], { references }),
+    tableOf('reseller_transactions', ['id', 'reseller_id', 'amount_minor']),
+  ];
+  const INVOICE = { id: '7', subscriber_id: '1', amount_minor: '5' };
+  const rowOf = (name: string, old: RowValues, more: Partial<StoredRow> = {}): StoredRow => ({
+    ...row,
+    table: name,
+    old,
+    ...more,
+  });
+  const changed = (old: RowValues, more: Partial<StoredRow> = {}) =>
+    rowOf('invoices', { ...INVOICE, ...old }, { act: 'changed', main: INVOICE, ...more });
+  const statementOf = async (rows: StoredRow[], gaps: LostRowList['gaps'] = [], of = tables) =>
+    (await fileOf(of, rows, gaps)).find((line) => /^(INSERT INTO|UPDATE) (invoices|reseller)/.test(line));
+
+  test('inserts nothing if main may have the payment, or lacks the subscriber', async () => {
+    const requests = [{ id: 'k', fingerprint: 'f', reply: '{}', expires_at: list.made_at }, null];
+    expect(await statementOf([rowOf('invoices', INVOICE, { requests })])).toBe(
+      `INSERT INTO invoices ("id", "subscriber_id", "amount_minor") OVERRIDING SYSTEM VALUE SELECT '7', '1', '5' ` +
+        `WHERE EXISTS (SELECT FROM subscribers WHERE "id" = '1') ` +
+        `AND NOT EXISTS (SELECT FROM public.idempotency_keys WHERE id IN ('k')) ` +
+        `AND NOT EXISTS (SELECT FROM invoices WHERE "subscriber_id" = '1' AND "amount_minor" = '5' ` +
+        `AND "issued_at" > '${list.made_at}' AND xmin <> pg_current_xact_id()::xid) ON CONFLICT DO NOTHING;`,
+    );
+  });
+
+  test.each<[string, RowValues, Partial<StoredRow>, string]>([
+    ['a new subscriber by name', { id: '2', username: 'anna', note: 'x' }, {}, ` AND "username"::text = 'anna'`],
+    [
+      'a new row without a name by all its known values',
+      { id: '2', note: 'x', empty: null, password: 'hidden:a' },
+      {},
+      ` AND "id"::text = '2' AND "note"::text = 'x'`,
+    ],
+    ['a subscriber from before the fork by the id alone', { id: '2', username: 'anna' }, { act: 'changed' }, ''],
+  ])('finds %s', async (_, parent, more, identity) => {
+    expect(await statementOf([rowOf('subscribers', parent, more), changed({ subscriber_id: '2' })])).toBe(
+      `UPDATE invoices SET "subscriber_id" = '2' WHERE "id" = '7' AND EXISTS (SELECT FROM subscribers WHERE "id" = '2'${identity});`,
+    );
+  });
+
+  test('checks its subscriber also if the list has none', async () => {
+    expect(await statementOf([changed({ subscriber_id: '2' })], [], tables.slice(2))).toContain(
+      `FROM subscribers WHERE "id" = '2'`,
+    );
+  });
+
+  test('checks no subscriber that it does not set', async () => {
+    expect(await statementOf([changed({ amount_minor: '6' })])).toBe(
+      `UPDATE invoices SET "amount_minor" = '6' WHERE "id" = '7';`,
+    );
+    expect(await statementOf([changed({ subscriber_id: null })])).toBe(
+      `UPDATE invoices SET "subscriber_id" = NULL WHERE "id" = '7';`,
+    );
+  });
+
+  test('checks a reference of two columns if one changes, and none is empty', async () => {
+    const columns: [string, string][] = [
+      ['subscriber_id', 'id'],
+      ['amount_minor', 'price'],
+    ];
+    const twoColumns = [
+      tableOf('invoices', Object.keys(INVOICE), {
+        references: [{ table: 'subscribers', sql_name: 'subscribers', columns }],
+      }),
+    ];
+    expect(await statementOf([changed({ amount_minor: '6' })], [], twoColumns)).toContain(
+      `"id" = '1' AND "price" = '6'`,
+    );
+    expect(await statementOf([changed({ amount_minor: null })], [], twoColumns)).not.toContain('EXISTS');
+  });
+
+  test('does not undo what only main has changed', async () => {
+    const journalled = changed(
+      { amount_minor: '6' },
+      { main: { ...INVOICE, subscriber_id: '2' }, earlier: { amount_minor: '5' } },
+    );
+    expect(await statementOf([journalled])).toBe(`UPDATE invoices SET "amount_minor" = '6' WHERE "id" = '7';`);
+  });
+
+  test('checks who its reseller is only if the list has a gap', async () => {
+    const gaps = [{ code: 'too_many', sentence: 'Too many.' }];
+    const payment = { id: '1', reseller_id: '3', amount_minor: '5' };
+    const reseller = { username: 'north', created_at: 'once' };
+    const paid = rowOf('reseller_transactions', payment, { reseller });
+    expect(await statementOf([paid], gaps)).toContain(
+      `EXISTS (SELECT FROM public.users WHERE id = '3' AND created_at = 'once')`,
+    );
+    expect(await statementOf([paid])).not.toContain('public.users');
+    expect(await statementOf([rowOf('reseller_transactions', payment)], gaps)).not.toContain('public.users');
+    const corrected: StoredRow = { ...paid, act: 'changed', main: { ...payment, amount_minor: '4' } };
+    expect(await statementOf([corrected], gaps)).not.toContain('public.users');
+  });
 });
