@@ -18,7 +18,7 @@ import { storeInterims } from '../support/provider-data.ts';
 import { prepareSplit, workOnBothSides } from './double-work.ts';
 import { expectClerkInAudit, expectLedger, expectSpeeds, FULL_SPEED } from './expect-ledger.ts';
 import { makeProvider, PATIENT, QUOTA_BYTES, SESSIONS, waitForReplay, type Provider } from './provider.ts';
-import { addRows, goBack, rejoin, waitUntilProtected } from './repair.ts';
+import { addRows, goBack, rejoin, waitUntilRepaired } from './repair.ts';
 import type { Desk, Write } from './staff.ts';
 
 const WEEK_LIMIT_MS = 3_600_000;
@@ -35,7 +35,7 @@ test.for([
   async ({ seed, durability }) => {
     await using provider = await makeProvider(seed, durability === 'sync');
     const { pair, staff, deskAt } = provider;
-    await waitUntilProtected(provider);
+    await waitUntilRepaired(provider);
     for (const name of ['surfer', 'tenant', 'greedy']) await staff.sell(name)(deskAt(pair.one, pair.one));
     for (let count = 0; count < 25; count += 1) await staff.sell()(deskAt(pair.other, pair.one));
     await loseMain(provider);

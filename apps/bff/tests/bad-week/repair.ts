@@ -7,11 +7,11 @@ import { panelOf, waitUntilSettled } from '@proxpanel/testbed/pair';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { waitForStatus } from '../support/panel-status.ts';
 import { readOperation } from '../support/promotions.ts';
 import { Admin, type Expected } from './admin.ts';
 import { mergeBooks, type Book } from './ledger.ts';
 import { PATIENT, type Provider } from './provider.ts';
+import { waitUntilProtected } from '../support/protection.ts';
 
 const pathOf = (listId: string): string => `/api/cluster/lost-rows/${listId}`;
 
@@ -97,19 +97,15 @@ export async function rejoin(provider: Provider, main: TestServer, listId: strin
   await waitUntilSettled(provider.pair, PATIENT.deadlineMs);
   await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
   await panel.expectOk(panel.delete('/api/cluster/hold'));
-  await waitUntilProtected(provider);
+  await waitUntilRepaired(provider);
 }
 
-export async function waitUntilProtected({ pair, isSync }: Provider): Promise<void> {
-  for (const panel of pair.panels.values()) {
-    await waitForStatus(
-      panel,
-      'a protected cluster without missing rows',
-      ({ conditions = [], cluster }) =>
-        cluster?.settings.forward_writes === true &&
-        conditions.some(({ code }) => code === (isSync ? 'protected_sync' : 'protected')) &&
-        conditions.every(({ code }) => code !== 'rows_missing'),
-      180_000,
-    );
-  }
+export async function waitUntilRepaired({ pair, isSync }: Provider): Promise<void> {
+  await waitUntilProtected([pair.onePanel, pair.otherPanel], {
+    code: isSync ? 'protected_sync' : 'protected',
+    despiteWarnings: true,
+    deadlineMs: 180_000,
+    also: ({ conditions = [], cluster }) =>
+      cluster?.settings.forward_writes === true && conditions.every(({ code }) => code !== 'rows_missing'),
+  });
 }

@@ -1,10 +1,11 @@
 /** The words of the tables in docs/guarantees.md as expectations: writes continue, stop or resume, and what is lost. */
 import { expect, test } from 'vitest';
+import type { Acknowledgement } from '@proxpanel/testbed/ha/evaluate';
+import { ACKNOWLEDGED, type Attempt } from '@proxpanel/testbed/ha/generate-writes';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitUntilSettled } from '@proxpanel/testbed/pair';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import type { Sale } from '../support/ordinary-work.ts';
 import { openSite, type Site, type SiteOptions } from './site.ts';
 
 const LIMIT_MS = 900_000;
@@ -22,19 +23,19 @@ export function testRow(title: string, options: SiteOptions, strike: (site: Site
         process.stderr.write(`--- the BFF of ${name} said last:\n${bff.readLog().slice(-5_000)}\n`);
       throw error;
     } finally {
-      process.stdout.write(`${title} (${durability}): ${describeSales(site.work.sales)}\n`);
+      process.stdout.write(`${title} (${durability}): ${describeSales(site.work.selling.acks)}\n`);
     }
   });
 }
 
 /** Says who sold, and each pause. */
-function describeSales(sales: readonly Sale[]): string {
+function describeSales(sales: readonly Acknowledgement[]): string {
   const words = sales.flatMap(({ server, heardMs }, index) => {
     const before = sales[index - 1];
-    if (before === undefined) return [server.name];
+    if (before === undefined) return [server];
     const seconds = Math.round((heardMs - before.heardMs) / 1_000);
-    if (seconds > 3) return [`${String(seconds)} s`, server.name];
-    return server === before.server ? [] : [server.name];
+    if (seconds > 3) return [`${String(seconds)} s`, server];
+    return server === before.server ? [] : [server];
   });
   return words.join(' > ');
 }
@@ -43,17 +44,17 @@ function describeSales(sales: readonly Sale[]): string {
 const watchMs = ({ failoverAfterMs }: Site): number => failoverAfterMs + 8_000;
 
 /** Returns the attempts to sell since `sinceMs`, once staff have tried for `durationMs` from now. */
-async function watchSales({ work }: Site, sinceMs: number, durationMs: number): Promise<Sale[]> {
+async function watchSales({ work }: Site, sinceMs: number, durationMs: number): Promise<Attempt[]> {
   const untilMs = monotonicMs() + durationMs;
-  await waitFor(() => work.attempts.some(({ sentMs }) => sentMs > untilMs), {
+  await waitFor(() => work.selling.attempts.some(({ sentMs }) => sentMs > untilMs), {
     describe: 'the staff to try',
     deadlineMs: durationMs + 60_000,
   });
-  return work.attempts.filter(({ sentMs }) => sentMs > sinceMs);
+  return work.selling.attempts.filter(({ sentMs }) => sentMs > sinceMs);
 }
 
-const sellersOf = (attempts: readonly Sale[]): string[] => [
-  ...new Set(attempts.filter(({ outcome }) => outcome === 'sold').map(({ server }) => server.name)),
+const sellersOf = (attempts: readonly Attempt[]): string[] => [
+  ...new Set(attempts.filter(({ outcome }) => outcome === ACKNOWLEDGED).map(({ server }) => server)),
 ];
 
 const expectRadius = ({ work }: Site, servers: readonly TestServer[]): Promise<unknown> =>
@@ -61,9 +62,9 @@ const expectRadius = ({ work }: Site, servers: readonly TestServer[]): Promise<u
 
 /** Expects that every sale on main succeeds, from before the fault until no failover is due any more, and none on the spare. */
 export async function expectContinue(site: Site, answering: readonly TestServer[]): Promise<void> {
-  const attempts = await watchSales(site, site.work.sales.at(-1)?.sentMs ?? 0, watchMs(site));
-  expect(new Set(attempts.filter(({ server }) => server === site.main).map(({ outcome }) => outcome))).toEqual(
-    new Set(['sold']),
+  const attempts = await watchSales(site, site.work.selling.acks.at(-1)?.sentMs ?? 0, watchMs(site));
+  expect(new Set(attempts.filter(({ server }) => server === site.main.name).map(({ outcome }) => outcome))).toEqual(
+    new Set([ACKNOWLEDGED]),
   );
   expect(sellersOf(attempts)).toEqual([site.main.name]);
   await Promise.all([site.work.waitForService(site.main), expectRadius(site, answering)]);
@@ -93,16 +94,17 @@ export async function expectAccounting(site: Site): Promise<void> {
 
 /** Expects that the server has every acknowledged sale. With `async`, it may lack those that main made after `riskSinceMs`. */
 export async function expectKept(site: Site, server: TestServer, riskSinceMs = Infinity): Promise<void> {
-  const mayBeLost = (sale: Sale): boolean => !site.isSync && sale.server !== server && sale.heardMs > riskSinceMs;
+  const mayBeLost = (sale: Acknowledgement): boolean =>
+    !site.isSync && sale.server !== server.name && sale.heardMs > riskSinceMs;
   const lost = (await site.work.findLostSales(server)).filter((sale) => !mayBeLost(sale));
-  expect(lost.map(({ username }) => username)).toEqual([]);
+  expect(lost.map(({ id }) => id)).toEqual([]);
 }
 
 /** Expects that the spare sells and signs in, and that main has sold nothing since the spare began. */
 export async function expectTakeover(site: Site, riskSinceMs?: number): Promise<void> {
   const { work, spare } = site;
   await work.waitForService(spare);
-  const firstMs = work.sales.find(({ server }) => server === spare)?.heardMs ?? 0;
+  const firstMs = work.selling.acks.find(({ server }) => server === spare.name)?.heardMs ?? 0;
   expect(sellersOf(await watchSales(site, firstMs, 0))).not.toContain(site.main.name);
   await expectKept(site, spare, riskSinceMs);
 }

@@ -45,7 +45,7 @@ test.for([
   ['', '', 'no test'],
   ['[↗][a]', '', '[a] is not defined'],
   ['[↗][a]', '[a]: ../apps/bff/tests/none.pg.test.ts "a"', 'does not exist'],
-  ['[↗][a]', '[a]: ../apps/bff/tests/full-disk.hosts.test.ts "a"', 'has no test "a"'],
+  ['[↗][a]', '[a]: ../apps/bff/tests/failover/full-disk.hosts.test.ts "a"', 'has no test "a"'],
   ['[↗][a]', '[a]: ../packages/testbed/src/ha/scenarios/all.ts "a"', 'no tier runs'],
 ] as const)('refuses a row with "%s" and "%s"', ([cell, definition, fault]) => {
   const page = `| fault | test |\n|---|---|\n| Main dies. | ${cell} |\n\n${definition}\n`;

@@ -10,6 +10,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { startOrdinaryWork, type OrdinaryWork } from '../support/ordinary-work.ts';
 import { readStatus, waitForStatus } from '../support/panel-status.ts';
+import { waitUntilProtected } from '../support/protection.ts';
 
 const DEADLINE_MS = 180_000;
 const NAMES = { main: 'one', secondary: 'other' };
@@ -153,11 +154,12 @@ export class Site {
 
   /** Waits until both pages say that the spare would take over, and the wanted durability is in force. */
   async waitUntilProtected(): Promise<void> {
-    for (const server of this.both)
-      await this.waitForPage(server, 'a takeover to be possible', ({ conditions = [] }) =>
-        conditions.some(({ code }) => code.startsWith('protected')),
-      );
-    if (this.isSync) await this.waitForPage(this.main, 'sync', ({ durability }) => durability?.state === 'sync');
+    const { onePanel, otherPanel } = this.pair;
+    await waitUntilProtected([onePanel, otherPanel], {
+      despiteWarnings: true,
+      deadlineMs: DEADLINE_MS,
+      ...(this.isSync && { code: 'protected_sync' }),
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

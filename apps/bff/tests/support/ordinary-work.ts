@@ -1,8 +1,12 @@
 /** A small provider's work on a pair, and the two things that count after a fault: a sale, and a RADIUS sign-in. */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Acknowledgement } from '@proxpanel/testbed/ha/evaluate';
+import { startWriters, type Writers } from '@proxpanel/testbed/ha/writers';
+import { throughPanel } from '@proxpanel/testbed/ha/write-targets';
+import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
-import { panelOf, type Pair } from '@proxpanel/testbed/pair';
+import type { Pair } from '@proxpanel/testbed/pair';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { RadiusClient, type RadiusEntry } from '@proxpanel/testbed/router/radius-client';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -16,38 +20,27 @@ const PAUSE_MS = 2_000;
 /** How long the staff wait for an answer. */
 const PATIENCE_MS = 5_000;
 
-/** One attempt to sell. The times are those of `monotonicMs`. */
-export interface Sale {
-  readonly username: string;
-  readonly server: TestServer;
-  readonly sentMs: number;
-  readonly heardMs: number;
-  /** `sold`, `no answer`, or the status and the body of a refusal. */
-  readonly outcome: string;
+/** Staff who try to sell a subscription on each of these servers, every two seconds. */
+export function startSelling(servers: readonly (readonly [string, PanelClient])[], serviceId?: number): Writers {
+  const options = { fields: { password: PASSWORD, service_id: serviceId }, timeoutMs: PATIENCE_MS };
+  const targets = servers.map(([name, panel]) => throughPanel(name, panel, options));
+  return startWriters({ targets, prefix: 'sold', perSecond: 1_000 / PAUSE_MS, staysWithTarget: true });
 }
 
 export class OrdinaryWork implements AsyncDisposable {
-  /** Every attempt that has ended, in that order. */
-  readonly attempts: Sale[] = [];
+  readonly selling: Writers;
   readonly #pair: Pair;
   readonly #radius: readonly [RadiusServer, RadiusServer];
-  readonly #serviceId: number;
   readonly #stop = new AbortController();
-  readonly #loops: Promise<void>[];
-  #count = 0;
+  readonly #surfing: Promise<void>;
 
   constructor(pair: Pair, radius: readonly [RadiusServer, RadiusServer], serviceId: number) {
-    [this.#pair, this.#radius, this.#serviceId] = [pair, radius, serviceId];
-    this.#loops = [
-      this.#repeat(() => this.#sell(pair.one)),
-      this.#repeat(() => this.#sell(pair.other)),
-      this.#repeat(() => this.#surf()),
-    ];
-  }
-
-  /** The acknowledged sales. */
-  get sales(): Sale[] {
-    return this.attempts.filter(({ outcome }) => outcome === 'sold');
+    [this.#pair, this.#radius] = [pair, radius];
+    this.selling = startSelling(
+      [...pair.panels].map(([{ name }, panel]) => [name, panel]),
+      serviceId,
+    );
+    this.#surfing = this.#keepSurfing();
   }
 
   radiusOf(server: TestServer): RadiusServer {
@@ -55,12 +48,13 @@ export class OrdinaryWork implements AsyncDisposable {
   }
 
   /** Waits until the server acknowledges a sale that was sent after this call. */
-  async waitForSale(server: TestServer, deadlineMs = 90_000): Promise<Sale> {
+  async waitForSale({ name }: TestServer, deadlineMs = 90_000): Promise<Acknowledgement> {
     const sinceMs = monotonicMs();
-    return waitFor(() => this.sales.find((sale) => sale.server === server && sale.sentMs > sinceMs) ?? false, {
-      describe: `a sale on ${server.name}`,
+    const { acks, attempts } = this.selling;
+    return waitFor(() => acks.find(({ server, sentMs }) => server === name && sentMs > sinceMs) ?? false, {
+      describe: `a sale on ${name}`,
       deadlineMs,
-      summarise: () => this.#lastOutcomes(),
+      summarise: () => attempts.slice(-4),
     });
   }
 
@@ -75,41 +69,30 @@ export class OrdinaryWork implements AsyncDisposable {
   }
 
   /** Waits until `seller` makes a sale, and each of `answering` signs the new customer in. */
-  async waitForService(seller: TestServer, answering: readonly TestServer[] = [seller]): Promise<Sale> {
+  async waitForService(seller: TestServer, answering: readonly TestServer[] = [seller]): Promise<Acknowledgement> {
     const sale = await this.waitForSale(seller);
-    await Promise.all(answering.map((server) => this.waitForSignIn(server, sale.username)));
+    await Promise.all(answering.map((server) => this.waitForSignIn(server, sale.id)));
     return sale;
   }
 
   /** Returns the acknowledged sales that this server's database lacks. */
-  async findLostSales(server: TestServer): Promise<Sale[]> {
-    const { sales } = this;
+  async findLostSales(server: TestServer): Promise<Acknowledgement[]> {
+    const sales = [...this.selling.acks];
     const kept = new Set(await subscribersOf(server));
-    return sales.filter(({ username }) => !kept.has(username));
+    return sales.filter(({ id }) => !kept.has(id));
   }
 
   /** Ends the work. FreeRADIUS ends with the testbed. */
   async [Symbol.asyncDispose](): Promise<void> {
     this.#stop.abort();
-    await Promise.all(this.#loops);
+    await Promise.all([this.selling.stop(), this.#surfing]);
   }
 
-  async #repeat(act: () => Promise<void>): Promise<void> {
+  async #keepSurfing(): Promise<void> {
     const { signal } = this.#stop;
     // The pause rejects only when the work ends.
-    while (!signal.aborted) await Promise.all([act(), delay(PAUSE_MS, undefined, { signal }).catch(() => undefined)]);
-  }
-
-  async #sell(server: TestServer): Promise<void> {
-    const [username, sentMs] = [`sold-${String((this.#count += 1))}`, monotonicMs()];
-    const subscriber = { username, password: PASSWORD, service_id: this.#serviceId };
-    const outcome = await panelOf(this.#pair, server)
-      .post('/api/subscribers', subscriber, { timeoutMs: PATIENCE_MS })
-      .then(
-        ({ status, body }) => (status === 201 ? 'sold' : `${String(status)} ${JSON.stringify(body)}`),
-        () => 'no answer',
-      );
-    this.attempts.push({ username, server, sentMs, heardMs: monotonicMs(), outcome });
+    while (!signal.aborted)
+      await Promise.all([this.#surf(), delay(PAUSE_MS, undefined, { signal }).catch(() => undefined)]);
   }
 
   /** One short session, at a router with an entry for each server. */
@@ -129,12 +112,6 @@ export class OrdinaryWork implements AsyncDisposable {
     }));
     const router = new RadiusClient({ entries, secret: SECRET, address: routerAddressOf(this.#pair) });
     return Object.assign(router, { [Symbol.dispose]: () => router.close() });
-  }
-
-  #lastOutcomes(): string[] {
-    return [this.#pair.one, this.#pair.other].map(
-      (server) => `${server.name}: ${String(this.attempts.findLast((sale) => sale.server === server)?.outcome)}`,
-    );
   }
 }
 

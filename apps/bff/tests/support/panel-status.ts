@@ -6,6 +6,7 @@ import { clusterStatusSchema, type ClusterStatus } from '@proxpanel/contracts/he
 import { errorReplySchema, errorStatusByCode, type ErrorCode } from '@proxpanel/contracts/fault';
 import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
+import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-file';
 
@@ -13,6 +14,12 @@ import { nodeFileSchema, type NodeFile } from '@proxpanel/cluster/ports/node-fil
 export async function readStatus(panel: PanelClient): Promise<ClusterStatus> {
   const body = await panel.expectOk(panel.get('/api/cluster/status'));
   return clusterStatusSchema.parse(body);
+}
+
+/** Asks the command line, which also works while the panel is stopped. */
+export async function readStatusOn(machine: SystemdMachine): Promise<ClusterStatus> {
+  // The exit code is the verdict.
+  return JSON.parse((await machine.run(['proxpanel-cluster', 'status', '--json'])).stdout) as ClusterStatus;
 }
 
 /** Reads the status again and again, until `until` returns true. */
@@ -57,7 +64,15 @@ export async function waitForNewHeartbeat(main: TestServer, secondary: TestServe
 }
 
 /** A whole status has about 1 000 lines, and a CI log keeps only its end. So this is short, with the verdict last. */
-function summarise({ events, nodes, indicators, conditions = [], operation, writes, verdict }: ClusterStatus): object {
+export function summarise({
+  events,
+  nodes,
+  indicators,
+  conditions = [],
+  operation,
+  writes,
+  verdict,
+}: ClusterStatus): object {
   return {
     events: events.map(({ at, type, message }) => `${at} ${type}: ${message}`),
     nodes: nodes.map(({ display_name: name, status, wal }) => `${name}: ${status}, WAL ${wal.state}`),

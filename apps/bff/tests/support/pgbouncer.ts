@@ -1,13 +1,11 @@
 /** PgBouncer and HAProxy in front of two PostgreSQL servers, with the settings of docs/load-balancers.md#pgbouncer. */
 import { chmod, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import pg from 'pg';
 import type { Login } from '@proxpanel/contracts/cluster/peer';
 import { reservePort } from '@proxpanel/testbed/free-port';
 import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
-import { waitFor } from '@proxpanel/testbed/wait-for';
 import { untilSecondaryIsOut } from './balancers.ts';
 
 /** Returns an example of docs/load-balancers.md, with the places of this test. */
@@ -56,54 +54,4 @@ export async function startPgbouncer(
   const asUser = process.getuid?.() === 0 ? ['-u', 'postgres'] : [];
   await one.startProgram(['pgbouncer', ...asUser, pathOf('pgbouncer.ini')], pathOf('pgbouncer.log'));
   return port;
-}
-
-export interface Rows {
-  /** The ids of the rows that were acknowledged. */
-  readonly acknowledged: string[];
-  stop(): Promise<void>;
-}
-
-/** Writes one row after the other through PgBouncer until `stop` is called. After an error, the client connects again. */
-export function startInserting(port: number, { user, password }: Login, table: string, prefix: string): Rows {
-  const acknowledged: string[] = [];
-  let isStopped = false;
-  let count = 0;
-  const useConnection = async (): Promise<void> => {
-    const client = new pg.Client({
-      host: '127.0.0.1',
-      port,
-      user,
-      password,
-      database: 'proxpanel',
-      query_timeout: 5_000,
-    });
-    // The statement that runs has the same error.
-    client.on('error', () => undefined);
-    try {
-      await client.connect();
-      while (!isStopped) {
-        const id = `${prefix}-${String((count += 1))}`;
-        await client.query(`INSERT INTO ${table} VALUES ($1)`, [id]);
-        acknowledged.push(id);
-      }
-    } finally {
-      await client.end();
-    }
-  };
-  const running = waitFor(
-    () =>
-      useConnection().then(
-        () => true,
-        () => isStopped,
-      ),
-    { describe: `the client ${prefix} to be stopped`, deadlineMs: 300_000, intervalMs: 20 },
-  );
-  return {
-    acknowledged,
-    async stop(): Promise<void> {
-      isStopped = true;
-      await running;
-    },
-  };
 }

@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
-import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { findLostRows, findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import {
@@ -19,6 +18,7 @@ import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus } from './panel-status.ts';
+import { waitUntilProtected } from './protection.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const SUBSCRIBER = { username: 'anna', password: 'anna-password', service_id: 1 };
@@ -89,20 +89,6 @@ export async function waitForMessage(pair: ProviderPair, text: string): Promise<
   await expect.poll(() => messagesOf(pair).join('\n'), { timeout: 120_000 }).toContain(text);
 }
 
-/** Waits until both pages say "Protected". Returns main, then the secondary. */
-export async function waitUntilBothProtected({ members: [one, other] }: ProviderPair): Promise<[Member, Member]> {
-  const isMain = ({ server, writes }: ClusterStatus): boolean => server.effective_role === 'main' && writes.allowed;
-  const [first] = await waitFor(() => Promise.all([readStatus(one.panel), readStatus(other.panel)]), {
-    describe: 'one main, and protection',
-    until: (both) => both.filter(isMain).length === 1 && both.every(({ verdict }) => verdict.level === 'protected'),
-    summarise: (both) =>
-      both.map(({ verdict }) => [verdict, ...verdict.also].map(({ code, sentence }) => `${code}: ${sentence}`)),
-    intervalMs: 1_000,
-    deadlineMs: 240_000,
-  });
-  return isMain(first) ? [one, other] : [other, one];
-}
-
 /** Expects that each member has, or gets, every row that the writer has had acknowledged. */
 export async function expectEveryRow(members: readonly Member[], writer: Writers): Promise<void> {
   const acks = [...writer.acks];
@@ -158,7 +144,7 @@ export const gapSince = ({ writer }: ProviderPair, atMs: number): string =>
 
 /** Expects protection, every row, a sale and RADIUS. Returns main, then the secondary. */
 export async function expectWhole(pair: ProviderPair): Promise<[Member, Member]> {
-  const [main, spare] = await waitUntilBothProtected(pair);
+  const [main, spare] = await waitUntilProtected(pair.members);
   await waitForWrite(pair, main);
   await expectEveryRow(pair.members, pair.writer);
   await expectSale(main, pair.members);
@@ -180,7 +166,7 @@ async function readVerdictsOfBoot({ panel }: Member): Promise<string> {
 
 /** Shuts main down, and boots it when the spare has shown that it serves. People get two messages, and no alarm. */
 export async function expectHandOver(pair: ProviderPair, command: string, label = command): Promise<void> {
-  const [main, successor] = await waitUntilBothProtected(pair);
+  const [main, successor] = await waitUntilProtected(pair.members);
   const atMs = monotonicMs();
   await shutDown(main, command);
   const off = secondsSince(atMs);

@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { findLostRows } from '@proxpanel/testbed/ha/evaluate';
-import { startWriters, type Writers } from '@proxpanel/testbed/ha/writers';
+import { spawnWriters, type Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { PAIR_WRITER, panelOf, waitUntilSettled, type Pair, type Members } from '@proxpanel/testbed/pair';
@@ -27,7 +27,7 @@ let started = 0;
  */
 export function startClients({ testbed, one, other }: Pair): Writers {
   started += 1;
-  return startWriters({
+  return spawnWriters({
     workspace: testbed.workspace,
     config: {
       targets: [one, other].map(({ name, address, ports }) => ({ name, host: address, port: ports.postgres })),

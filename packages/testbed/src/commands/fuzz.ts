@@ -1,5 +1,5 @@
 /**
- * `pnpm fuzz`: sends odd requests to a real server, made from the schemas of the endpoint table (apps/bff/tests/fuzz.pg.test.ts).
+ * `pnpm fuzz`: sends odd requests to a real server, made from the schemas of the endpoint table (apps/bff/tests/fuzz/fuzz.pg.test.ts).
  * `npm test` does the same with 5000 requests.
  *
  *   pnpm fuzz --requests 100000
@@ -18,7 +18,7 @@ const program = new Command('fuzz')
   .option('--seed <number>', 'repeats the run with this seed', wholeNumber)
   .parse();
 const { requests, seed } = program.opts<{ requests: string; seed?: string }>();
-const { ok } = await runTool(['vitest', 'run', '--project', 'real', 'apps/bff/tests/fuzz.pg.test.ts'], {
+const { ok } = await runTool(['vitest', 'run', '--project', 'real', 'apps/bff/tests/fuzz/fuzz.pg.test.ts'], {
   output: 'show',
   signal: abortOnSignals(),
   timeoutMs: 24 * 3_600_000,

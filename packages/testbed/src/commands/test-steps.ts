@@ -157,7 +157,7 @@ async function journey(context: Context): ReturnType<Step['run']> {
   if (!['', '0', 'false'].includes(process.env['CI'] ?? '')) {
     return { passed: 0, failed: 1, complaints: ['There is no Chromium, and in CI the journey must run in a browser.'] };
   }
-  const counts = await vitest(['real'])({ ...context, filters: ['apps/bff/tests/journey.pg.test.ts'] });
+  const counts = await vitest(['real'])({ ...context, filters: ['apps/bff/tests/failover/journey.pg.test.ts'] });
   return { ...counts, note: 'There is no Chromium, so the journey ran by API. Install it, or set CHROMIUM_PATH.' };
 }
 

@@ -10,7 +10,7 @@ import type { Acknowledgement } from './evaluate.ts';
 import type { PowerLossDisk } from './perishable-disk.ts';
 import type { StatusView } from './status-view.ts';
 import type { WriterTarget } from './writer-program.ts';
-import { startWriters, type Writers } from './writers.ts';
+import { spawnWriters, type Writers } from './writers.ts';
 
 /** One server as a node of the cluster. */
 export interface HaNode {
@@ -114,7 +114,7 @@ export class HaCluster {
     });
     // With `on`, the clients try that server first. They are there to show whether it still takes writes.
     const ordered = on === undefined ? targets : [on, ...targets.filter((node) => node !== on)];
-    return startWriters({
+    return spawnWriters({
       workspace: this.testbed.workspace,
       ...(on?.server.host === undefined ? {} : { from: on.server.host }),
       psql: libpq ? `${this.nodes[0]?.server.postgres.binDirectory ?? ''}/psql` : undefined,

@@ -5,8 +5,9 @@
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
+import { ACKNOWLEDGED, type Attempt } from './generate-writes.ts';
 import { monotonicMs } from './monotonic.ts';
-import type { WriterConfig, WriterLine } from './writer-program.ts';
+import type { WriterConfig } from './writer-program.ts';
 
 const config = JSON.parse(process.argv[2] ?? '') as WriterConfig;
 const psql = process.argv[3] ?? '';
@@ -39,8 +40,8 @@ async function writeUntilDisconnected(): Promise<void> {
   let row = send();
   for await (const address of createInterface({ input: child.stdout })) {
     const server = config.targets.find(({ host }) => host === address)?.name ?? address;
-    const line: WriterLine = { ack: { ...row, server, heardMs: monotonicMs() } };
-    process.stdout.write(`${JSON.stringify(line)}\n`);
+    const attempt: Attempt = { ...row, server, heardMs: monotonicMs(), outcome: ACKNOWLEDGED };
+    process.stdout.write(`${JSON.stringify(attempt)}\n`);
     await delay(Math.max(0, row.sentMs + 1_000 / config.perSecond - monotonicMs()));
     if (process.stdin.readableEnded) child.stdin.end();
     else row = send();

@@ -6,11 +6,9 @@ import { installPackages } from '../debian-tree.ts';
 import type { HostNetwork } from '../hosts.ts';
 import { PanelClient } from '../panel-client.ts';
 import { bootMachine, bootMachines, type MachineKind, type SystemdMachine } from '../systemd-machine.ts';
-import { waitFor } from '../wait-for.ts';
 import type { Workspace } from '../workspace.ts';
 import { WRITER_DEFAULTS, WRITER_ROLE, WRITER_TABLE } from './ha-cluster.ts';
-import { standingBlockers, type StatusView } from './status-view.ts';
-import { startWriters, type Writers } from './writers.ts';
+import { spawnWriters, type Writers } from './writers.ts';
 
 const LIMIT = { timeoutMs: 240_000 };
 const PSQL = '/usr/lib/postgresql/15/bin/psql';
@@ -101,37 +99,6 @@ export async function addArbiter(
   return arbiter;
 }
 
-/** Asks the command line, which also works while the panel is stopped. */
-export async function readStatus(machine: SystemdMachine): Promise<StatusView> {
-  // The exit code is the verdict.
-  return JSON.parse((await machine.run(['proxpanel-cluster', 'status', '--json'])).stdout) as StatusView;
-}
-
-/**
- * Waits until main takes writes and the secondary could take over with the arbiter. Returns them in this order. Acknowledges
- * a failover, which would block the next one for an hour.
- */
-export async function waitUntilProtected([one, other]: readonly [Member, Member]): Promise<[Member, Member]> {
-  const read = async ({ machine, panel }: Member): Promise<string> => {
-    const status = await readStatus(machine);
-    if (status.arbiter?.state !== 'ok') return `arbiter ${status.arbiter?.state ?? 'missing'}`;
-    if (status.server.effective_role === 'main') return status.writes.allowed ? 'main' : status.writes.sentence;
-    const blockers = standingBlockers(status);
-    if (blockers.includes('flapping')) {
-      await panel.signIn();
-      await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
-    }
-    return blockers.join() || 'ready';
-  };
-  const [first] = await waitFor(() => Promise.all([read(one), read(other)]), {
-    describe: 'the protection of the arbiter',
-    until: (states) => states.includes('main') && states.includes('ready'),
-    intervalMs: 1_000,
-    deadlineMs: 180_000,
-  });
-  return first === 'main' ? [one, other] : [other, one];
-}
-
 /** Strikes both machines `gapMs` apart, as a UPS does. The gap is part of the fault, and waits for no state. */
 export async function stagger(
   [earlier, later]: readonly [Member, Member],
@@ -144,7 +111,7 @@ export async function stagger(
 /** Starts one client, whose libpq finds main among these machines. Each client needs its own prefix. */
 export function startWriter(workspace: Workspace, members: readonly Member[], prefix = 'w'): Writers {
   const targets = members.map(({ machine: { host } }) => ({ name: host.name, host: host.address, port: 5432 }));
-  return startWriters({ workspace, psql: PSQL, config: { ...WRITER_DEFAULTS, targets, clients: 1, prefix } });
+  return spawnWriters({ workspace, psql: PSQL, config: { ...WRITER_DEFAULTS, targets, clients: 1, prefix } });
 }
 
 export async function readWrittenIds(machine: SystemdMachine): Promise<Set<string>> {

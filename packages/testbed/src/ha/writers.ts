@@ -1,7 +1,4 @@
-/**
- * Starts clients that write, and collects their acknowledgements. Each group of clients is a separate process, which can run
- * on any host.
- */
+/** Starts the write generator, in this process or on any host, and collects its attempts. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -14,10 +11,11 @@ import { loopback, type Placement } from '../placement.ts';
 import { waitFor } from '../wait-for.ts';
 import type { Workspace } from '../workspace.ts';
 import type { Acknowledgement } from './evaluate.ts';
+import { ACKNOWLEDGED, generateWrites, type Attempt, type WritePlan } from './generate-writes.ts';
 import { monotonicMs } from './monotonic.ts';
-import type { WriterConfig, WriterLine } from './writer-program.ts';
+import type { WriterConfig } from './writer-program.ts';
 
-export interface StartWritersOptions {
+export interface SpawnWritersOptions {
   workspace: Workspace;
   /** The host on which they run. Default: the test's own machine, which reaches all servers through the common bridge. */
   from?: Placement;
@@ -28,14 +26,30 @@ export interface StartWritersOptions {
 
 /** A running group of clients that write. */
 export class Writers {
-  /** All acknowledgements. The acknowledgements of each client are in the order of their arrival. */
+  /** Every attempt that has ended, in that order. */
+  readonly attempts: Attempt[] = [];
+  /** The attempts that were acknowledged. */
   readonly acks: Acknowledgement[] = [];
-  /** Number of errors for each server and error type. Complete only after `stop`. */
-  refusals: Readonly<Record<string, number>> = {};
   readonly #end: () => Promise<void>;
 
-  constructor(end: () => Promise<void>) {
-    this.#end = end;
+  /** `start` gets the function that takes an attempt, and returns the one that ends the clients. */
+  constructor(start: (report: (attempt: Attempt) => void) => () => Promise<void>) {
+    this.#end = start((attempt) => {
+      this.attempts.push(attempt);
+      if (attempt.outcome === ACKNOWLEDGED) this.acks.push(attempt);
+    });
+  }
+
+  /** The ids of the acknowledged rows. */
+  get ids(): string[] {
+    return this.acks.map(({ id }) => id);
+  }
+
+  /** How often each outcome came. */
+  get outcomes(): Record<string, number> {
+    const counts: Record<string, number> = {};
+    for (const { outcome } of this.attempts) counts[outcome] = (counts[outcome] ?? 0) + 1;
+    return counts;
   }
 
   /** Waits for the first acknowledgement after `afterMs`. If `server` is set, only acknowledgements of that server count. */
@@ -66,12 +80,24 @@ export class Writers {
   }
 }
 
+/** Starts clients in this process. They end when `stop` is called. */
+export function startWriters(plan: WritePlan): Writers {
+  return new Writers((report) => {
+    const end = new AbortController();
+    const running = generateWrites(plan, report, end.signal);
+    return () => {
+      end.abort();
+      return running;
+    };
+  });
+}
+
 /**
- * Starts clients that write. They end when `stop` is called, when this process ends, or when the workspace is disposed of.
+ * Starts clients in a process of their own. They end when `stop` is called, when this process ends, or when the workspace is disposed of.
  *
  * @throws TestbedError `PROCESS_DIED` from `stop` when the clients' process had failed.
  */
-export function startWriters({ workspace, from = loopback, config, psql }: StartWritersOptions): Writers {
+export function spawnWriters({ workspace, from = loopback, config, psql }: SpawnWritersOptions): Writers {
   workspace.assertOpen();
   const program = join(import.meta.dirname, psql === undefined ? 'writer-program.ts' : 'libpq-writer-program.ts');
   const [file = '', ...args] = from.wrap([...nodeCommand, program, JSON.stringify(config), psql ?? '']);
@@ -88,13 +114,10 @@ export function startWriters({ workspace, from = loopback, config, psql }: Start
     await read;
     if (code !== 0) throw new TestbedError('PROCESS_DIED', `the writers ended with ${code}: ${await said}`);
   };
-  const writers = new Writers(() => (ended ??= end()));
-  lines.on('line', (line) => {
-    const parsed = JSON.parse(line) as WriterLine;
-    if ('ack' in parsed) writers.acks.push(parsed.ack);
-    else writers.refusals = parsed.refusals;
+  return new Writers((report) => {
+    lines.on('line', (line) => report(JSON.parse(line) as Attempt));
+    return () => (ended ??= end());
   });
-  return writers;
 }
 
 /**

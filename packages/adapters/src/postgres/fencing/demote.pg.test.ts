@@ -6,7 +6,7 @@ import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { nodeOf, startPair, waitForStreaming, type Pair } from '../testing/standby.ts';
-import { missingIds, startWriters } from '../testing/writers.ts';
+import { missingIds, writeOn } from '../testing/writers.ts';
 
 const never = new AbortController().signal;
 
@@ -40,9 +40,9 @@ async function secondaryHolds(pair: Pair, end: bigint): Promise<void> {
 test('safety.md#demote: under eight writers nothing acknowledged is lost, here and on the secondary, and no write passes after', async () => {
   await using pair = await startPair();
   const { server, replication } = pair.main;
-  await server.query('CREATE TABLE written (id bigint)');
-  const writers = startWriters(server, { count: 8 });
-  await waitFor(() => writers.acknowledged.length > 500, { describe: 'the writers to write' });
+  await server.query('CREATE TABLE written (id text)');
+  const writers = writeOn(server, 8);
+  await writers.waitForAcks(500);
   await replication.demote(never);
   expect(await server.isInRecovery()).toBe(true);
   await access(join(server.dataDirectory, 'standby.signal'));
@@ -55,8 +55,8 @@ test('safety.md#demote: under eight writers nothing acknowledged is lost, here a
   await waitForStreaming(pair.main);
   await secondaryHolds(pair, end);
   await writers.stop();
-  expect(await missingIds(server, writers.acknowledged)).toEqual([]);
-  expect(await missingIds(pair.secondary.server, writers.acknowledged)).toEqual([]);
+  expect(await missingIds(server, writers)).toEqual([]);
+  expect(await missingIds(pair.secondary.server, writers)).toEqual([]);
   await expect(server.query('INSERT INTO written VALUES (0)')).rejects.toMatchObject({ code: '25006' });
   // Repeated, it does nothing but put the file back where it was lost.
   await rm(join(server.dataDirectory, 'standby.signal'));
@@ -66,10 +66,10 @@ test('safety.md#demote: under eight writers nothing acknowledged is lost, here a
 });
 
 /** One transaction of 200 subtransactions, each with a write, that stays open while the next ones come. */
-const manySubtransactions = (id: number): string =>
+const manySubtransactions = (id: string): string =>
   `DO $$ BEGIN
      FOR i IN 1..200 LOOP
-       BEGIN INSERT INTO written VALUES (${id}); EXCEPTION WHEN division_by_zero THEN NULL; END;
+       BEGIN INSERT INTO written VALUES ('${id}'); EXCEPTION WHEN division_by_zero THEN NULL; END;
      END LOOP;
      PERFORM pg_sleep(0.05);
    END $$`;
@@ -77,20 +77,20 @@ const manySubtransactions = (id: number): string =>
 test('safety.md#demote: transactions of over 64 subtransactions do not wedge it', async () => {
   await using pair = await startPair();
   const { server, replication } = pair.main;
-  await server.query('CREATE TABLE written (id bigint)');
-  const writers = startWriters(server, { count: 6, statement: manySubtransactions });
-  await waitFor(() => writers.acknowledged.length > 20, { describe: 'the writers to write' });
+  await server.query('CREATE TABLE written (id text)');
+  const writers = writeOn(server, 6, manySubtransactions);
+  await writers.waitForAcks(20);
   await replication.demote(never);
   await waitForStreaming(pair.main);
   await secondaryHolds(pair, await replication.endOfWal(never));
   await writers.stop();
-  expect(await missingIds(server, writers.acknowledged)).toEqual([]);
+  expect(await missingIds(server, writers)).toEqual([]);
 });
 
 test('safety.md#demote: with durability sync and no standby it does not hang, and the waiting commit is not acknowledged', async () => {
   await using server = await startPostgres();
   const node = nodeOf(server);
-  await server.query('CREATE TABLE written (id bigint)');
+  await server.query('CREATE TABLE written (id text)');
   await node.replication.setSynchronousNodes([2]);
   const client = new pg.Client({ connectionString: server.url() });
   client.on('error', () => undefined);
@@ -113,9 +113,9 @@ test('safety.md#demote: with durability sync and no standby it does not hang, an
 test('safety.md#stop: a fast stop under writers leaves the secondary with the shutdown checkpoint and all rows', async () => {
   await using pair = await startPair();
   const { server, replication } = pair.main;
-  await server.query('CREATE TABLE written (id bigint)');
-  const writers = startWriters(server, { count: 8 });
-  await waitFor(() => writers.acknowledged.length > 500, { describe: 'the writers to write' });
+  await server.query('CREATE TABLE written (id text)');
+  const writers = writeOn(server, 8);
+  await writers.waitForAcks(500);
   await replication.writeStandbySignal();
   await server.stop();
   const control = await server.runProgram('pg_controldata', ['-D', server.dataDirectory]);
@@ -124,7 +124,7 @@ test('safety.md#stop: a fast stop under writers leaves the secondary with the sh
   const held = await pair.secondary.replication.endOfWal(never);
   expect(held).toBeGreaterThan(latest);
   await writers.stop();
-  expect(await missingIds(pair.secondary.server, writers.acknowledged)).toEqual([]);
+  expect(await missingIds(pair.secondary.server, writers)).toEqual([]);
   await server.start();
   expect(await server.isInRecovery()).toBe(true);
   expect(await replication.endOfWal(never)).toBe(held);

@@ -10,7 +10,7 @@ import { createGuard } from './guard.ts';
 import { guardsOf, noUnit, nowMs } from '../testing/guards.ts';
 import { clock } from '../testing/test-database.ts';
 import { nodeOf, type Node } from '../testing/standby.ts';
-import { missingIds, startWriters } from '../testing/writers.ts';
+import { missingIds, writeOn } from '../testing/writers.ts';
 
 interface Guarded extends AsyncDisposable, Node {
   readonly guard: GuardPort;
@@ -18,7 +18,7 @@ interface Guarded extends AsyncDisposable, Node {
 
 async function startGuarded(): Promise<Guarded> {
   const node = nodeOf(await startPostgres());
-  await node.server.query('CREATE TABLE written (id bigint)');
+  await node.server.query('CREATE TABLE written (id text)');
   return {
     ...node,
     guard: createGuard(node.connections.cluster, clock, noUnit),
@@ -74,7 +74,7 @@ test('safety.md#guard: if standby.signal cannot be made, it ends PostgreSQL at t
 test('safety.md#guard: with the BFF frozen it fences when the deadline has passed, not before, and once', async () => {
   await using node = await startGuarded();
   const { server, guard } = node;
-  const writers = startWriters(server, { count: 3 });
+  const writers = writeOn(server, 3);
   const deadlineMs = nowMs() + 3_000;
   expect(await guard.keep(deadlineMs)).toBe(true);
   // Nobody renews: this test is the frozen BFF.
@@ -85,7 +85,7 @@ test('safety.md#guard: with the BFF frozen it fences when the deadline has passe
   expect(seenAtMs).toBeGreaterThan(deadlineMs);
   expect(existsSync(join(server.dataDirectory, 'standby.signal'))).toBe(true);
   await writers.stop();
-  expect(await missingIds(server, writers.acknowledged)).toEqual([]);
+  expect(await missingIds(server, writers)).toEqual([]);
   await expect(server.query('INSERT INTO written VALUES (0)')).rejects.toMatchObject({ code: '25006' });
   await waitFor(() => guardsOf(server).length === 0, { describe: 'the guard to end' });
   const fencedAt = Number.parseInt(await readFile(join(server.dataDirectory, 'proxpanel.fenced'), 'utf8'), 10);

@@ -6,6 +6,7 @@ import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { terminateOtherClients } from './promotion.ts';
 import { nodeOf, startPair, waitForStreaming, type Node } from '../testing/standby.ts';
+import { missingIds, writeOn } from '../testing/writers.ts';
 
 async function openClient(server: PostgresServer): Promise<pg.Client> {
   const client = new pg.Client({ connectionString: server.url() });
@@ -126,34 +127,12 @@ test('a server that was never promoted has no fork to tell', async () => {
   await node.connections.close();
 });
 
-/** Inserts as fast as it can, counting what was acknowledged, until it is told to stop. */
-async function write(server: PostgresServer, signal: AbortSignal, acknowledged: number[]): Promise<void> {
-  for (let id = 1; !signal.aborted;) {
-    let client: pg.Client | null = null;
-    try {
-      client = await openClient(server);
-      while (!signal.aborted) {
-        await client.query('INSERT INTO written VALUES ($1)', [id]);
-        acknowledged.push(id);
-        id += 1;
-      }
-    } catch {
-      // Shut out or read-only: a real client would try again, and so does this one.
-      id += 1;
-    } finally {
-      await client?.end();
-    }
-  }
-}
-
 test('a fence under writing clients ends in recovery, loses nothing acknowledged and takes no write afterwards', async () => {
   await using pair = await startPair();
   const { server, replication } = pair.main;
-  await server.query('CREATE TABLE written (id int)');
-  const stop = new AbortController();
-  const acknowledged: number[] = [];
-  const writers = [1, 2, 3].map(() => write(server, stop.signal, acknowledged));
-  await waitFor(() => acknowledged.length > 50, { describe: 'the writers to write' });
+  await server.query('CREATE TABLE written (id text)');
+  const writers = writeOn(server, 3);
+  await writers.waitForAcks(50);
 
   await replication.fence(new AbortController().signal);
   expect(await server.isInRecovery()).toBe(true);
@@ -161,7 +140,7 @@ test('a fence under writing clients ends in recovery, loses nothing acknowledged
   const count = async (): Promise<number> =>
     Number((await server.query<{ count: string }>('SELECT count(*) FROM written'))[0]?.count);
   const after = await count();
-  expect(after).toBeGreaterThanOrEqual(acknowledged.length);
+  expect(await missingIds(server, writers)).toEqual([]);
   // The writers are still trying; each of them is refused.
   await expect(server.query('INSERT INTO written VALUES (0)')).rejects.toMatchObject({ code: '25006' });
   await expect(
@@ -172,8 +151,7 @@ test('a fence under writing clients ends in recovery, loses nothing acknowledged
   const started = await server.query('SELECT pg_postmaster_start_time()::text, pg_conf_load_time()::text');
   await replication.fence(new AbortController().signal);
   expect(await server.query('SELECT pg_postmaster_start_time()::text, pg_conf_load_time()::text')).toEqual(started);
-  stop.abort();
-  await Promise.all(writers);
+  await writers.stop();
 });
 
 test('a fence is refused where it would stop the server for good, and when it was called off before', async () => {
