@@ -10,6 +10,9 @@ import { BLOCK_ROWS } from './blockers/find-blockers.ts';
 
 const readme = readFileSync(path.resolve(import.meta.dirname, '../README.md'), 'utf8');
 
+const blockersPage = readFileSync(path.resolve(import.meta.dirname, '../../../docs/failover-blockers.md'), 'utf8');
+const [ofSecondary = '', ofMain = ''] = blockersPage.split('## What main reports');
+
 const ALL_RULES = [...ALL_TRANSITIONS, ...SERVER_UPKEEP].map(({ rule }) => rule);
 
 test('the README lists every transition, in its order and under its table', () => {
@@ -25,14 +28,27 @@ test('the README lists every transition, in its order and under its table', () =
 });
 
 test('failover-blockers.md lists every blocker in order, with the promotions that it blocks', () => {
-  const page = readFileSync(path.resolve(import.meta.dirname, '../../../docs/failover-blockers.md'), 'utf8');
-  const listed = [...page.matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, code, blocks]) => [code, blocks]);
+  const listed = [...ofSecondary.matchAll(/^\| `(\w+)` \| ([^|]+) \|/gm)].map(([, code, blocks]) => [code, blocks]);
   const words = { automatic: 'failover', hand_over: 'hand-over', planned: 'switchover', emergency: 'emergency' };
   const rows = new Map<string, string[]>();
   for (const { code, blocks } of BLOCK_ROWS) {
     rows.set(code, [...(rows.get(code) ?? []), ...blocks.map((asker) => words[asker])]);
   }
   expect(listed).toEqual([...rows].map(([code, blocks]) => [code, blocks.join(', ')]));
+});
+
+// Main's codes are plain strings, because it also passes on the codes of a secondary with a newer panel. So read the source.
+test('failover-blockers.md lists every code that main adds to the blockers', () => {
+  const outlook = readFileSync(
+    path.resolve(import.meta.dirname, '../../cluster/src/status/take-over-outlook.ts'),
+    'utf8',
+  );
+  const known = new Set<string>(BLOCK_ROWS.map(({ code }) => code));
+  const added = [...outlook.matchAll(/\bcode: '(\w+)'/g)]
+    .map(([, code = '']) => code)
+    .filter((code) => !known.has(code));
+  const listed = [...ofMain.matchAll(/^\| `(\w+)` \|/gm)].map(([, code]) => code);
+  expect(new Set(listed)).toEqual(new Set(added));
 });
 
 test('no number is given twice', () => {

@@ -1,5 +1,5 @@
 /**
- * What the read-only guard adds to a request (docs/api.md#read-only-servers: under 0.1 ms). Baseline: a handler that does
+ * What the read-only guard adds to a request (goal: under 0.1 ms). Baseline: a handler that does
  * nothing, in the same run.
  */
 import type { Request, RequestHandler, Response } from 'express';
