@@ -16,7 +16,7 @@ import { showOwnLoad } from './own-load.ts';
 import { signInAsAdmin } from '../sign-in.ts';
 
 /** The release that the manual describes. Without it, the panel would show the number of its last commit. */
-export const SHOWN_VERSION = '2.1.0';
+export const SHOWN_VERSION = '2.2.0';
 
 /** The manual's network: the first server gets 203.0.113.10. The gallery has its own network namespace, so it is always free. */
 const SUBNET = '203.0.113';
