@@ -5,7 +5,7 @@ import { root } from '../paths.ts';
 import { findChromium } from '../setup/find-programs.ts';
 import type { RequirementGroup } from '../setup/requirements.ts';
 import { runChecks } from './checks.ts';
-import { runTool } from './steps.ts';
+import { runTool, type RunToolOptions } from './steps.ts';
 import { readPlaywrightReport, readVitestReport, type TagFilter, type TestCounts } from './test-reports.ts';
 
 export interface Context {
@@ -35,7 +35,8 @@ export interface Step {
  * in the same namespace would see these changes and fail with ERR_NETWORK_CHANGED.
  */
 const OWN_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'hosts'];
-const LONG_LIMIT_MS = 4 * 3_600_000;
+/** The longest step, `long-hosts`, takes almost three hours. Each test has its own time-out. */
+const STEP_LIMIT_MS = 4 * 3_600_000;
 
 const SERVERS_NEEDS: Step['needs'] = ['servers', 'newestPostgres', 'etcd', 'openssl', 'age'];
 const HOSTS_NEEDS: Step['needs'] = ['servers', 'debianPostgres', 'etcd', 'mounts', 'namespaces', 'proxies'];
@@ -166,7 +167,7 @@ async function latentFaults({ filters, environment, signal }: Context): Promise<
   // The words may be meant for another step.
   if (selectFaults(filters).length === 0) return withCrash(true);
   const program = [...OWN_NETWORK, 'node', 'packages/testbed/src/commands/latent-faults.ts', ...filters];
-  const { ok } = await runTool(program, { output: 'show', environment, signal, timeoutMs: LONG_LIMIT_MS });
+  const ok = await runTests(program, { environment, signal });
   return withCrash(ok, { passed: Number(ok), failed: 0, complaints: [] });
 }
 
@@ -185,10 +186,7 @@ function vitest(projects: readonly string[], { tagFilter, within = [] }: RunnerO
     const files = filters.length === 0 ? [] : [...filters, '--passWithNoTests'];
     const times = join(import.meta.dirname, 'file-times-vitest.ts');
     const reporters = ['--reporter=default', `--reporter=${times}`, '--reporter=json', `--outputFile.json=${report}`];
-    const { ok } = await runTool([...within, 'vitest', 'run', ...chosen, ...reporters, ...files], {
-      ...options,
-      output: 'show',
-    });
+    const ok = await runTests([...within, 'vitest', 'run', ...chosen, ...reporters, ...files], options);
     return withCrash(ok, await readVitestReport(report, tagFilter));
   };
 }
@@ -200,9 +198,8 @@ function playwright(project: string, { tagFilter, within = [] }: RunnerOptions =
     const chosen = [`--project=${project}`];
     if (tagFilter) chosen.push(tagFilter === 'long' ? '--grep=@long' : '--grep-invert=@long');
     const reporters = `--reporter=list,json,${join(import.meta.dirname, 'file-times-playwright.ts')}`;
-    const { ok } = await runTool([...within, program, 'test', ...files, ...chosen, reporters], {
+    const ok = await runTests([...within, program, 'test', ...files, ...chosen, reporters], {
       ...options,
-      output: 'show',
       cwd: join(root, 'e2e'),
       environment: { ...environment, PLAYWRIGHT_JSON_OUTPUT_FILE: report },
     });
@@ -213,9 +210,14 @@ function playwright(project: string, { tagFilter, within = [] }: RunnerOptions =
 /** A program of this repository that counts as one test. */
 function command(line: string): Step['run'] {
   return async ({ signal }) => {
-    const { ok } = await runTool(['node', ...line.split(' ')], { output: 'show', signal, timeoutMs: LONG_LIMIT_MS });
+    const ok = await runTests(['node', ...line.split(' ')], { signal });
     return withCrash(ok, { passed: Number(ok), failed: 0, complaints: [] });
   };
+}
+
+/** Runs a step's program and shows its output. Returns whether it succeeded. */
+async function runTests(program: readonly string[], options: Omit<RunToolOptions, 'output'>): Promise<boolean> {
+  return (await runTool(program, { ...options, output: 'show', timeoutMs: STEP_LIMIT_MS })).ok;
 }
 
 /** Adds a failure if the run failed although no test failed. This happens if the run crashed or found no tests. */
