@@ -22,6 +22,9 @@ import { waitUntilProtected } from './protection.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const SUBSCRIBER = { username: 'anna', password: 'anna-password', service_id: 1 };
+/** Shows where a record waits, where it should go, and why it does not. */
+const SHOW_ACCOUNTING = `set +e; find /var/spool/proxpanel-radius/[0-3] -type f -ls; grep ^host= /etc/freeradius/proxpanel/pg_service.conf
+  tail -n 40 /var/log/freeradius/radius.log; journalctl -n 40 -u freeradius -u proxpanel`;
 
 export interface ProviderPair {
   readonly members: readonly [Member, Member];
@@ -122,17 +125,23 @@ export async function expectRadius(member: Member): Promise<void> {
     const user = { 'User-Name': SUBSCRIBER.username };
     const reply = await client.request('Access-Request', { ...user, 'User-Password': SUBSCRIBER.password });
     expect(reply?.code).toBe('Access-Accept');
-    await client.request('Accounting-Request', {
+    const receipt = await client.request('Accounting-Request', {
       ...user,
       'Acct-Status-Type': 'Stop',
       'Acct-Session-Id': session,
       'Acct-Session-Time': 1,
     });
+    expect(receipt?.code).toBe('Accounting-Response');
   } finally {
     client.close();
   }
   const count = `runuser -u postgres -- psql -XAt proxpanel -c "SELECT count(*) FROM radacct WHERE acctsessionid = '${session}'"`;
-  await expect.poll(() => bash(member, count), { timeout: 120_000, interval: 1_000 }).toBe('1');
+  try {
+    await expect.poll(() => bash(member, count), { timeout: 120_000, interval: 1_000 }).toBe('1');
+  } catch (error) {
+    report(await bash(member, SHOW_ACCOUNTING));
+    throw error;
+  }
 }
 
 export async function waitForWrite({ writer }: ProviderPair, { machine }: Member, deadlineMs = 60_000): Promise<void> {
