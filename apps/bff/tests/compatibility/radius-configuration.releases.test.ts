@@ -1,4 +1,4 @@
-/** FreeRADIUS' configuration is updated from the last release, and goes back to it, as the package's script does it. */
+/** FreeRADIUS' configuration is updated from each release since 2.1.0, and goes back to it, as the package's script does it. */
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -9,9 +9,11 @@ import { loggedRejects } from '../support/radius.ts';
 import { buildRelease, mainPathIn, releases } from './releases.ts';
 
 const secret = 'secret-of-the-router';
+const SINCE_2_1 = releases.slice(releases.indexOf('4f359799'));
+const LIMIT = { timeout: 900_000 };
 
-test('an update and a downgrade keep RADIUS running, and keep a hand edit', { timeout: 900_000 }, async () => {
-  const released = mainPathIn(await buildRelease(releases.at(-1) ?? ''));
+test.for(SINCE_2_1)('an update from %s and back keeps RADIUS running, and a hand edit', LIMIT, async (release) => {
+  const released = mainPathIn(await buildRelease(release));
   let build = released;
   class InstalledRadius extends RadiusServer {
     protected override buildPath = (): string => build;

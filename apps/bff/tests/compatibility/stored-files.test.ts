@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { ZodType } from 'zod';
+import { z, type ZodType } from 'zod';
 import { rangeReply } from '@proxpanel/adapters/etcd/etcd-replies';
 import { readKeys } from '@proxpanel/adapters/etcd/keys';
 import { readBackup } from '@proxpanel/cli/backup/read-backup';
@@ -60,6 +60,7 @@ const LISTS = Object.entries<ZodType>({
   'api-tokens': storedTokenSchema,
   outbox: ledgerSchema,
   'notification-targets': targetRowSchema,
+  'time-zone': z.string(),
 }).map(([name, entry]) => ({ name, open: (state: State) => openListFile({ ...state, name, entry }) }));
 
 const openHooks = ({ stateDir, log }: State) => createHookPort({ stateDir, hooksDir: stateDir, hookTimeoutMs: 1 }, log);
