@@ -158,7 +158,9 @@ export class Site {
     await waitUntilProtected([onePanel, otherPanel], {
       despiteWarnings: true,
       deadlineMs: DEADLINE_MS,
-      ...(this.isSync && { code: 'protected_sync' }),
+      // Without an arbiter, only main knows whether commits wait.
+      also: ({ server, durability }) =>
+        !this.isSync || server.effective_role !== 'main' || durability?.state === 'sync',
     });
   }
 
