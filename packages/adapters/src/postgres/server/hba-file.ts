@@ -1,4 +1,5 @@
 /** Writes pg_hba.conf so that a mistake can lock nobody out (docs/joining.md#pg_hbaconf). */
+import { hash } from 'node:crypto';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { IS_IN_MAIN_HBA_FILE } from '@proxpanel/failover/versions/postgres-versions';
@@ -11,6 +12,7 @@ import { runOnServer, shellWord } from './server-files.ts';
 /** Advisory-lock key; must be unique among our locks. */
 const HBA_LOCK = 7_220_003;
 const WRITE_TIMEOUT_MS = 20_000;
+const MAX_TRIES = 3;
 
 interface HbaState {
   path: string;
@@ -38,32 +40,37 @@ export async function writeHbaBlock(pool: DatabasePool, lines: readonly string[]
     async (session) => {
       // If two calls write at the same time, the second must see what the first has written.
       await session.query('SELECT pg_advisory_lock($1)', [HBA_LOCK]);
-      await writeLocked(session, lines, pool.log);
+      for (let tries = 1; !(await writeLocked(session, lines, pool.log)); tries += 1) {
+        if (tries === MAX_TRIES)
+          throw new Fault('HOST_FAULT', 'pg_hba.conf was not written, because another program keeps changing it.');
+      }
       await session.query('SELECT pg_advisory_unlock($1)', [HBA_LOCK]);
     },
     { timeoutMs: WRITE_TIMEOUT_MS },
   );
 }
 
-async function writeLocked(session: Session, lines: readonly string[], log: LogPort): Promise<void> {
+/** Returns false if somebody else has changed the file meanwhile. That edit stays. */
+async function writeLocked(session: Session, lines: readonly string[], log: LogPort): Promise<boolean> {
   const old = await readHba(session);
   const wanted = withHbaBlock(old.bytes, lines);
   if (wanted.equals(old.bytes)) {
     // An earlier call wrote the file and was interrupted before its reload.
     if (!old.loaded) await reloadConfiguration(session);
-    return;
+    return true;
   }
   try {
-    await writeBytes(session, old.path, wanted);
+    if (!(await replaceBytes(session, old, wanted))) return false;
     await assertParsed(session, lines.length);
   } catch (error) {
     // There was no reload yet, so PostgreSQL has never used the new file.
     const left = await readHba(session);
-    if (!left.bytes.equals(old.bytes)) await writeBytes(session, old.path, old.bytes);
+    if (!left.bytes.equals(old.bytes)) await replaceBytes(session, left, old.bytes);
     throw error;
   }
   log.info({ path: old.path, lines }, "updated the cluster's block in pg_hba.conf");
   await reloadConfiguration(session);
+  return true;
 }
 
 async function readHba(session: Session): Promise<HbaState> {
@@ -79,19 +86,24 @@ async function readHba(session: Session): Promise<HbaState> {
  * Writes a new file with the same owner and mode beside the old one, and moves it over the old one. In two cases it has to
  * write into the old file: PostgreSQL may not write to the directory, or the file is mounted by itself into a container
  * (EBUSY). A symbolic link stays a link.
+ *
+ * An admin's editor takes no lock, so the file is compared with `old` at the last moment. Returns whether it holds `bytes` now.
  */
-async function writeBytes(session: Session, path: string, bytes: Buffer): Promise<void> {
+async function replaceBytes(session: Session, old: HbaState, bytes: Buffer): Promise<boolean> {
   const command = `
-    f=$(readlink -f ${shellWord(path)}) && n="$f.proxpanel-new" || exit 1
+    f=$(readlink -f ${shellWord(old.path)}) && n="$f.proxpanel-new" || exit 1
+    is_unchanged() { [ "$(sha256sum < "$f")" = '${hash('sha256', old.bytes)}  -' ]; }
     if cp -p "$f" "$n"; then
       base64 -d > "$n" && sync -d "$n" || { rm -f "$n"; exit 1; }
+      is_unchanged || { rm -f "$n"; exit 0; }
       mv -f "$n" "$f" || { cat "$n" > "$f" && rm -f "$n"; }
-    else
+    elif is_unchanged; then
       base64 -d > "$f"
+    else
+      cat > /dev/null
     fi`;
   await runOnServer(session, command, bytes);
-  const written = await readHba(session);
-  if (!written.bytes.equals(bytes)) throw new Fault('HOST_FAULT', `${path} does not hold what was written to it.`);
+  return (await readHba(session)).bytes.equals(bytes);
 }
 
 async function assertParsed(session: Session, lineCount: number): Promise<void> {

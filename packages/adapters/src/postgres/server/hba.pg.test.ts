@@ -1,7 +1,7 @@
-import { lstat, readFile, rename, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, lstat, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import pg from 'pg';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import type { ReplicationPort } from '@proxpanel/cluster/ports/postgres-ports';
 import { withHbaBlock } from '../formats/hba-block.ts';
@@ -151,6 +151,52 @@ test('two writers at once leave a file that one of them wrote, whole', async () 
   const text = await readFile(hbaOf(server), 'utf8');
   expect(text.match(/# BEGIN proxpanel/g)).toHaveLength(1);
   expect(text.match(/^host replication replicator 10\.0\.0\.\d\/32 scram-sha-256$/gm)).toHaveLength(1);
+});
+
+/** Somebody appends each of these lines just before one of the panel's writes, so after the panel has read the file. */
+function editBeforeWrites(edits: readonly string[]): void {
+  const waiting = [...edits];
+  const open = connections.cluster.session.bind(connections.cluster);
+  const spy = vi.spyOn(connections.cluster, 'session').mockImplementation((work, options) =>
+    open((session) => {
+      const query = session.query.bind(session);
+      const edited: typeof query = async (text, ...rest) => {
+        if (text.startsWith('COPY')) await appendFile(hbaOf(server), waiting.shift() ?? '');
+        return query(text, ...rest);
+      };
+      return work({ ...session, query: edited });
+    }, options),
+  );
+  onTestFinished(() => spy.mockRestore());
+}
+
+/** PostgreSQL can make no file beside this one, so the panel writes into it. */
+async function moveToReadOnlyDirectory(): Promise<void> {
+  const directory = join(server.dataDirectory, 'read-only');
+  await mkdir(directory);
+  await writeFile(join(directory, 'hba'), original);
+  await chmod(join(directory, 'hba'), 0o666);
+  await chmod(directory, 0o555);
+  onTestFinished(() => chmod(directory, 0o755));
+  await rm(hbaOf(server));
+  await symlink(join(directory, 'hba'), hbaOf(server));
+}
+
+test.for(['replaces', 'writes into'])("an admin's edit stays while the panel %s the file", async (way) => {
+  if (way === 'writes into') await moveToReadOnlyDirectory();
+  const edit = 'host all leaver 10.0.0.0/8 reject\n';
+  editBeforeWrites([edit]);
+  await replication.writeHbaBlock(lines);
+  const edited = Buffer.concat([original, Buffer.from(edit)]);
+  expect(await readFile(hbaOf(server), 'utf8')).toBe(withHbaBlock(edited, lines).toString());
+  await loginAsReplicator(server);
+});
+
+test('a file that keeps changing is left to the other program, and the reason is told', async () => {
+  const edits = ['# one\n', '# two\n', '# three\n'];
+  editBeforeWrites(edits);
+  await expect(replication.writeHbaBlock(lines)).rejects.toThrow('another program keeps changing it');
+  expect(await readFile(hbaOf(server), 'utf8')).toBe([original, ...edits].join(''));
 });
 
 test('the lines of an included file are not taken for ours', async () => {
