@@ -54,6 +54,8 @@ beforeAll(async () => {
     await machine.put(older, PACKAGE);
     await bash(machine, 'apt-get install --yes ./proxpanel_*');
     await machine.put(newer, PACKAGE);
+    // Before the set-up, because the first release can overwrite an edit while it writes its own lines.
+    await bash(machine, `sed -i '1i host proxpanel writer ${gateway}/32 trust' /etc/postgresql/15/main/pg_hba.conf`);
   };
   await Promise.all([main, secondary].map(install));
   const said = await bash(main, `proxpanel-setup ${main.host.address}`);
@@ -61,10 +63,6 @@ beforeAll(async () => {
   const line = said.trim().split('\n').at(-1) ?? '';
   await bash(secondary, `proxpanel-setup ${secondary.host.address} --join ${main.host.address}`, `${line.trim()}\n`);
   await sql(main, 'CREATE ROLE writer LOGIN; CREATE TABLE written (id text); GRANT INSERT ON written TO writer');
-  for (const machine of [main, secondary]) {
-    await bash(machine, `sed -i '1i host proxpanel writer ${gateway}/32 trust' /etc/postgresql/15/main/pg_hba.conf`);
-    await sql(machine, 'SELECT pg_reload_conf()');
-  }
 });
 
 afterAll(() => workspace.dispose());

@@ -71,6 +71,7 @@ export class Writers {
       deadlineMs,
       intervalMs: 20,
       until: (seen) => seen >= count,
+      summarise: (seen) => ({ seen, outcomes: this.outcomes }),
     });
   }
 
