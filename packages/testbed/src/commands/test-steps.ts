@@ -35,7 +35,7 @@ export interface Step {
  * in the same namespace would see these changes and fail with ERR_NETWORK_CHANGED.
  */
 const OWN_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'hosts'];
-/** The longest step, `long-hosts`, takes almost three hours. Each test has its own time-out. */
+/** The longest step, `long-hosts`, takes about 100 minutes. Each test has its own time-out. */
 const STEP_LIMIT_MS = 4 * 3_600_000;
 
 const SERVERS_NEEDS: Step['needs'] = ['servers', 'newestPostgres', 'etcd', 'openssl', 'age'];
