@@ -40,7 +40,7 @@ beforeEach(() => {
     answer('/api/subscribers', subscriberPage([amina])),
     answer('/api/subscribers/1', amina),
     answer('/api/subscribers/1/usage', { days: [{ day: '2027-01-05', download_bytes: 1, upload_bytes: 1 }] }),
-    answer('/api/invoices', { rows: [invoice()], next: null }),
+    answer('/api/invoices', { rows: [invoice({ issued_at: '2026-12-01T12:00:00.000Z' })], next: null }),
     answer('/api/invoice-totals', totals),
     answer('/api/audit-log', { rows: [auditEntry({ changes: { service_id: [1, 2] } })], next: null }),
   );
