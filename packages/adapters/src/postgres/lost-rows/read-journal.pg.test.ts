@@ -63,8 +63,10 @@ beforeAll(async () => {
   await early.connect();
   await early.query("BEGIN; UPDATE subscribers SET note = 'open at the fork', password_sealed = 'b' WHERE id = 1");
   beforeShared = await lsnOf(pair.main);
-  await server.query(`DO $$ BEGIN FOR n IN 0..${String(MAX_ASKED_ENTRIES)} LOOP
-    UPDATE subscribers SET note = n WHERE username = 'shared'; COMMIT; END LOOP; END $$`);
+  const manyEdits = `DO $$ BEGIN FOR n IN 0..${String(MAX_ASKED_ENTRIES)} LOOP
+    UPDATE subscribers SET note = n WHERE username = 'shared'; COMMIT; END LOOP; END $$`;
+  // The open transaction keeps every version of the row, so these edits take several seconds.
+  await server.query(manyEdits, [], { timeoutMs: 120_000 });
   fork = await promoteSecondary(pair);
   await early.query('COMMIT');
   await early.end();
