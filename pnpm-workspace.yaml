@@ -3,8 +3,8 @@ packages:
   - packages/*
   - e2e
 
-# packages/testbed/bootstrap.sh installs Node 24, so the machine's own Node may be older.
-nodeVersion: 24.16.0
+# packages/testbed/bootstrap.sh installs Node 26, so the machine's own Node may be older.
+nodeVersion: 26.10.0
 # The bootstrap script installs exactly this pnpm; pnpm must not try to fetch another one by itself.
 pmOnFail: ignore
 allowBuilds:

@@ -11,7 +11,13 @@ library=$tree/usr/lib/proxpanel
 
 put() { install -D -m "$1" "$2" "$tree/$3"; }
 
-sh ../collect-node.sh "$repository/node_modules/.bin/node" "$tree"
+sh ../collect-node.sh "$repository/node_modules/.bin/node" "$tree" || {
+  # shellcheck source=packages/testbed/require-node.sh
+  . "$repository/packages/testbed/require-node.sh"
+  say "The package gets Node $NODE_VERSION from conda-forge instead."
+  require_conda_node "$repository/.tools"
+  sh ../collect-node.sh "$node" "$tree"
+}
 find "$library/nodejs" -type f -exec strip --strip-unneeded {} +
 
 # The program finds the page and the native addon by their places relative to itself (packages/adapters/src/built-page.ts).

@@ -116,7 +116,7 @@ const result = await build({
   bundle: true,
   platform: 'node',
   format: 'esm',
-  target: 'node24',
+  target: 'node26',
   // Code that is imported only when it is needed gets its own file. So the start does not load it.
   splitting: true,
   // All files are beside main.js. So the relative path to apps/web/dist is the same from each of them.

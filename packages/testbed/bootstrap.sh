@@ -1,9 +1,9 @@
 #!/bin/sh
-# Prepares a machine that has only npm, git, and Node 24 or micromamba. Then starts the command with Node 24. The scripts of the
+# Prepares a machine that has only npm, git, and Node 26 or micromamba. Then starts the command with Node 26. The scripts of the
 # root's package.json call it. Installs only what is missing, so a second call takes about 1 s.
 set -eu
 
-PNPM_VERSION=12.21.0
+PNPM_VERSION=12.31.0
 cd "$(dirname "$0")/../.."
 export TURBO_TELEMETRY_DISABLED=1 DO_NOT_TRACK=1
 # shellcheck source=packages/testbed/require-node.sh

@@ -2,7 +2,7 @@
 # For bootstrap.sh and for the commands of the npm package. Messages go to standard error, because standard output belongs to
 # the command.
 
-NODE_VERSION=24.16.0
+NODE_VERSION=26.10.0
 INSTALL_LIMIT_S=900
 
 say() { printf '%s\n' "$*" >&2; }
@@ -11,28 +11,30 @@ fail() {
   exit 1
 }
 
-# require_node DIRECTORY: sets $node to the machine's own Node 24, and puts it first in the PATH. If the machine has another
-# version, installs Node 24 from conda-forge into DIRECTORY. That path must be absolute: micromamba writes it into the
+# require_node DIRECTORY: sets $node to the machine's own Node 26, and puts it first in the PATH. If the machine has another
+# version, installs Node 26 from conda-forge into DIRECTORY. That path must be absolute: micromamba writes it into the
 # programs, and with a relative one OpenSSL would read its configuration from the folder in which somebody starts Node.
 require_node() {
   case $(node --version 2>/dev/null) in
     # Not `command -v`: npm puts node_modules/.bin into the PATH, and pnpm may remove the link there while it installs.
-    v24.*) node=$(node --print process.execPath) ;;
-    *)
-      node=$1/node/bin/node
-      has_node "$1/node" || (install_node "$1/node") || exit
-      ;;
+    v26.*) node=$(node --print process.execPath) ;;
+    *) require_conda_node "$1" ;;
   esac
   PATH="${node%/*}:$PATH"
+}
+
+require_conda_node() {
+  node=$1/node/bin/node
+  has_node "$1/node" || (install_node "$1/node") || exit
 }
 
 has_node() { [ -e "$1/complete" ] && [ "$("$1/bin/node" --version 2>/dev/null)" = "v$NODE_VERSION" ]; }
 
 # Run it in a subshell: its end releases the lock, for which a second command waits.
 install_node() {
-  [ "$(uname)" = Linux ] || fail "Missing: Node 24. See https://nodejs.org"
+  [ "$(uname)" = Linux ] || fail "Missing: Node 26. See https://nodejs.org"
   micromamba=$(command -v micromamba || command -v "${MAMBA_EXE:-micromamba}") ||
-    fail "Missing: Node 24 (with micromamba installed, this command gets it). See https://nodejs.org"
+    fail "Missing: Node 26 (with micromamba installed, this command gets it). See https://nodejs.org"
   umask 022
   mkdir -p "${1%/*}" || exit
   exec 9>"$1.lock"

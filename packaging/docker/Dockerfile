@@ -49,8 +49,9 @@ CMD ["/usr/lib/proxpanel/start-radius"]
 
 FROM base AS api
 # Docker gives a user other than root no capabilities. This copy of setpriv may pass on the one for the ports 80 and 443.
+# The Node of nodejs.org needs libatomic1.
 RUN apt-get update \
-    && apt-get install --yes --no-install-recommends bind9-dnsutils libcap2-bin \
+    && apt-get install --yes --no-install-recommends bind9-dnsutils libatomic1 libcap2-bin \
     && install -D --mode=0755 /usr/bin/setpriv /usr/lib/proxpanel/bin/setpriv-for-ports \
     && setcap cap_net_bind_service=p /usr/lib/proxpanel/bin/setpriv-for-ports \
     && apt-get purge --yes --auto-remove libcap2-bin \

@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# launch PACKAGE FILE ARGUMENT…: runs a built program of the npm package with Node 24.
+# launch PACKAGE FILE ARGUMENT…: runs a built program of the npm package with Node 26.
 launch() {
   # shellcheck source=packages/testbed/require-node.sh
   . "$1/packages/testbed/require-node.sh"

@@ -30,7 +30,7 @@ test('a long part is decrypted in pieces', async () => {
   const update = vi.spyOn(Cipheriv.prototype, 'update');
   onTestFinished(() => update.mockRestore());
   expect(bytes.subarray(7).equals(await file.read(7, bytes.length))).toBe(true);
-  expect(Math.max(...update.mock.calls.map(([piece]) => piece.length))).toBe(1_000_000);
+  expect(Math.max(...update.mock.calls.map(([piece]) => Buffer.byteLength(piece)))).toBe(1_000_000);
   await file.close();
 });
 

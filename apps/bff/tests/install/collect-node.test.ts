@@ -1,5 +1,6 @@
 /** The package takes Node from wherever it is installed. Small programs of the system stand in for it. */
 import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -29,14 +30,14 @@ test.each(['LICENSE', 'share/doc/nodejs/LICENSE', 'share/doc/nodejs/copyright'])
   },
 );
 
-test('refuses a Node without a licence', () => {
-  const { status, stderr } = collect();
-  expect(status).toBe(1);
-  expect(stderr).toContain('was not found. Put Node 24');
+test('refuses a Node without a licence, and copies nothing', () => {
+  expect(collect()).toMatchObject({ status: 1, stderr: expect.stringMatching(/licence .* was not found/) });
+  expect(existsSync(join(home, 'tree'))).toBe(false);
 });
 
-test('refuses a Node that needs other libraries of the system', () => {
-  const { status, stderr } = collect('/usr/bin/curl');
-  expect(status).toBe(1);
-  expect(stderr).toMatch(/needs libraries .*libcurl/);
+test('refuses a Node that needs other libraries of the system, wherever it is installed', async () => {
+  await cp('/usr/bin/curl', join(home, 'bin/node'));
+  await writeFile(join(home, 'LICENSE'), 'the terms');
+  const refusal = { status: 1, stderr: expect.stringMatching(/needs libraries .*libcurl/) };
+  expect([collect('/usr/bin/curl'), collect()]).toMatchObject([refusal, refusal]);
 });

@@ -36,7 +36,7 @@ export type KeyPurpose = 'request signing' | 'reply signing' | 'comparing';
  *
  * @throws Fault INVALID_SECRET_FORMAT unless the secret is 64 hexadecimal characters.
  */
-export function deriveKey(secret: string, purpose: KeyPurpose): Uint8Array {
+export function deriveKey(secret: string, purpose: KeyPurpose): Uint8Array<ArrayBuffer> {
   if (!/^[0-9a-f]{64}$/i.test(secret)) {
     throw new Fault('INVALID_SECRET_FORMAT', 'The cluster secret must be exactly 64 hexadecimal characters.');
   }

@@ -23,7 +23,7 @@ export function openChannel<Remote extends object>(port: MessagePort | Worker, l
   return createBirpc<Remote>(
     { ...local },
     {
-      post: (message) => port.postMessage(message),
+      post: (message) => port.postMessage(message, []),
       on: (listener) => port.on('message', listener),
       serialize,
       deserialize,

@@ -4,7 +4,7 @@ import { root } from '../paths.ts';
 import { searchPath } from '../setup/find-programs.ts';
 
 /**
- * Returns the environment for the project's tools. Its PATH begins with the project's own programs, such as Node 24 and
+ * Returns the environment for the project's tools. Its PATH begins with the project's own programs, such as Node 26 and
  * pnpm.
  */
 export function toolEnvironment(): Record<string, string> {
