@@ -75,6 +75,7 @@ test('of two who edit one row the second is told, and loads the newer one withou
   const second = await openSignedIn(browser, 'main', '/subscribers');
   const firstEditor = await openEditor(first);
   const secondEditor = await openEditor(second);
+  await expect(firstEditor.getByLabel('Service').locator('option:checked')).toContainText(SERVICE);
   await firstEditor.getByLabel('Note').fill('moved to the north');
   await firstEditor.getByRole('button', { name: 'Save' }).click();
   await expect(firstEditor).toBeHidden();

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { ESTree, Range, Rule } from '@oxlint/plugins';
-import type { Node } from 'typescript-7/unstable/ast';
-import { API, type Project } from 'typescript-7/unstable/sync';
+import type { Node } from 'typescript-7/ast';
+import { API, type Project } from 'typescript-7/sync';
 
 /** Fields that together only one type has: a membership, a role change, or the whole of node.json. */
 const PARTS = [
@@ -43,7 +43,7 @@ export const nodeFileChanges: Rule = {
 /** Oxlint gives no types to a plugin, so the rule asks TypeScript itself. */
 function openProject(repository: string): Project {
   const path = join(repository, PROJECT);
-  const opened = new API({ cwd: repository }).updateSnapshot({ openProjects: [path] }).getProject(path);
+  const opened = new API({ cwd: repository }).createSnapshot({ openProjects: [path] }).getConfiguredProject(path);
   if (opened === undefined) throw new Error(`TypeScript cannot open ${path}.`);
   return opened;
 }

@@ -5,13 +5,15 @@ import { parseDate, type DateOrder } from '@proxpanel/contracts/values/date';
 import { subscriberNameSchema } from '@proxpanel/contracts/values/name';
 import { parseSwitch } from '@proxpanel/contracts/values/switch';
 import { createZoneConverter } from '@proxpanel/contracts/values/time-zone';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { clusterSecretSchema } from '@proxpanel/contracts/primitives';
 import { searchTexts } from '@proxpanel/contracts/values/text';
 
-const sample = <Value>(values: fc.Arbitrary<Value>): Value[] => fc.sample(values, { seed: 4_711, numRuns: 200 });
-const times = sample(fc.noBias(fc.integer({ min: 100_000_000, max: 2_147_483_647 }))).map((at) => new Date(at * 1_000));
+const sample = <Value>(values: fc.Arbitrary<Value>): Promise<Value[]> =>
+  fc.sample(values, { seed: 4_711, numRuns: 200 });
+const seconds = await sample(fc.noBias(fc.integer({ min: 100_000_000, max: 2_147_483_647 })));
+const times = seconds.map((at) => new Date(at * 1_000));
 
 /** The text itself, and as it is copied from an Arabic and a Persian document. */
 function copies(text: string): string[] {
@@ -78,9 +80,9 @@ test('a time that the clocks skip or repeat has its later meaning', () => {
 
 test.each(['en-US', 'de-DE', 'de-CH', 'fr-FR', 'sv-SE', 'ar-IQ', 'fa-IR'])(
   'money is read as %s writes it',
-  (locale) => {
+  async (locale) => {
     const format = new Intl.NumberFormat(locale, { minimumFractionDigits: 2 });
-    for (const minor of sample(fc.integer())) expect(parseAmount(format.format(minor / 100), 2)).toBe(minor);
+    for (const minor of await sample(fc.integer())) expect(parseAmount(format.format(minor / 100), 2)).toBe(minor);
   },
 );
 
@@ -89,8 +91,8 @@ test('a comma that could mark thousands or decimals is refused', () => {
   expect(typed.map((text) => parseAmount(text, 3))).toEqual([null, 512, 1_000, null]);
 });
 
-test('a padded IPv4 address is decimal', () => {
-  for (const address of sample(fc.ipV4())) {
+test('a padded IPv4 address is decimal', async () => {
+  for (const address of await sample(fc.ipV4())) {
     for (const text of copies(address.replaceAll(/\d+/g, (part) => part.padStart(3, '0')))) {
       expect(parseIpv4(text)).toBe(address);
     }
@@ -99,16 +101,16 @@ test('a padded IPv4 address is decimal', () => {
   expect(normalizeAddress('01.02.03.04.example.net')).toBe('01.02.03.04.example.net');
 });
 
-test('a switch is read in any case', () => {
+test('a switch is read in any case', async () => {
   const words = fc.mixedCase(fc.constantFrom('on off', 'yes no', 'true false', '1 0', 'enabled disabled'));
-  for (const pair of sample(words).flatMap(copies)) {
+  for (const pair of (await sample(words)).flatMap(copies)) {
     expect(pair.trim().split(' ').map(parseSwitch)).toEqual([true, false]);
   }
   expect(['', '2', 'of'].map(parseSwitch)).toEqual([null, null, null]);
 });
 
-test('a name keeps its case, and may be a MAC address or a phone number', () => {
-  for (const name of ['AA:BB:CC:DD:EE:01', '+15550100', ...sample(fc.stringMatching(/^[\w.@-]{1,64}$/))]) {
+test('a name keeps its case, and may be a MAC address or a phone number', async () => {
+  for (const name of ['AA:BB:CC:DD:EE:01', '+15550100', ...(await sample(fc.stringMatching(/^[\w.@-]{1,64}$/)))]) {
     for (const text of copies(name)) expect(subscriberNameSchema.parse(text)).toBe(name);
   }
   expect(subscriberNameSchema.safeParse("o'neil").success).toBe(false);

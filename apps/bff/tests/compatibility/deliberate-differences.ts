@@ -97,4 +97,9 @@ export const deliberateDifferences: readonly Difference[] = [
     pattern: /\/api\/subscribers\S* body\.username: the reader has a stricter pattern$/,
     reason: 'The pattern is wider: it also allows ":" and "+". The comparison only sees that it differs.',
   },
+  {
+    until: '4f359799',
+    pattern: /[._](lsn|end_after_restart): the reader has a stricter pattern$/,
+    reason: "An LSN could always have small letters. The release's zod left the flag `i` out of the recorded pattern.",
+  },
 ];

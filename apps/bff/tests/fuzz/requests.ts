@@ -1,7 +1,7 @@
 /** Makes random requests for the rows of the endpoint table. */
 import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { hostile, valuesOf } from './values.ts';
 
 export interface FuzzRequest {
@@ -42,12 +42,12 @@ const wrongBodies = ['[]', '7', '"text"', '{"unexpected":1', '{"__proto__":{"a":
 const mediaTypes = ['application/json; charset=utf-16', 'text/plain', 'application/x-www-form-urlencoded', ''];
 
 /** Returns requests to all endpoints for which `isWanted` is true, each as often as the others. */
-export function requestsTo(isWanted: (endpoint: Endpoint) => boolean): Arbitrary<FuzzRequest> {
+export function requestsTo(isWanted: (endpoint: Endpoint) => boolean): fc.Arbitrary<FuzzRequest> {
   const names = (Object.keys(endpoints) as EndpointName[]).filter((name) => isWanted(endpoints[name]));
   return fc.oneof(...names.map(requestsOf));
 }
 
-function requestsOf(name: EndpointName): Arbitrary<FuzzRequest> {
+function requestsOf(name: EndpointName): fc.Arbitrary<FuzzRequest> {
   const endpoint: Endpoint = endpoints[name];
   const { method } = endpoint;
   return fc.record({
@@ -68,8 +68,8 @@ function requestsOf(name: EndpointName): Arbitrary<FuzzRequest> {
 }
 
 /** `isEnding`: take no number that a server of the test has. */
-function pathOf({ path }: Endpoint, isEnding: boolean): Arbitrary<string> {
-  const parts = path.split('/').map((part): Arbitrary<string> => {
+function pathOf({ path }: Endpoint, isEnding: boolean): fc.Arbitrary<string> {
+  const parts = path.split('/').map((part): fc.Arbitrary<string> => {
     if (!part.startsWith(':')) return fc.constant(part);
     return fc.oneof(
       { weight: 6, arbitrary: fc.integer({ min: isEnding ? 900 : 1, max: isEnding ? 999 : 5 }).map(String) },
@@ -83,7 +83,7 @@ function pathOf({ path }: Endpoint, isEnding: boolean): Arbitrary<string> {
   return fc.tuple(...parts).map((chosen) => chosen.join('/'));
 }
 
-function queryOf({ query }: Endpoint): Arbitrary<string> {
+function queryOf({ query }: Endpoint): fc.Arbitrary<string> {
   if (query === undefined) return fc.constant('');
   return valuesOf(query).map((values) => {
     const pairs = typeof values === 'object' && values !== null ? Object.entries(values) : [['', values]];
@@ -98,7 +98,7 @@ function inAddress(value: unknown): string {
   return encodeURIComponent(text.slice(0, 700).toWellFormed());
 }
 
-function bodyOf(name: EndpointName, { body, bytes }: Endpoint): Arbitrary<string | null> {
+function bodyOf(name: EndpointName, { body, bytes }: Endpoint): fc.Arbitrary<string | null> {
   const wrong = fc.constantFrom(...wrongBodies);
   if (ending.includes(name)) return wrong;
   if (bytes !== undefined) return fc.string({ unit: 'binary', maxLength: 2_000 });

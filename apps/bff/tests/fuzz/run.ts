@@ -2,13 +2,13 @@
 import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { errorReplySchema } from '@proxpanel/contracts/fault';
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { Agent, request } from 'undici';
 import type { FuzzRequest } from './requests.ts';
 
 export interface FuzzOptions {
   readonly url: string;
-  readonly requests: Arbitrary<FuzzRequest>;
+  readonly requests: fc.Arbitrary<FuzzRequest>;
   readonly count: number;
   readonly seed: number;
   /** Returns the headers that say who calls. */
@@ -32,7 +32,7 @@ export async function fuzz(options: FuzzOptions): Promise<string[]> {
   const findings: string[] = [];
   const agent = new Agent({ connections: AT_ONCE });
   for (let sent = 0; sent < count; sent += BATCH) {
-    const batch = fc.sample(requests, { seed: seed + sent, numRuns: Math.min(BATCH, count - sent) });
+    const batch = await fc.sample(requests, { seed: seed + sent, numRuns: Math.min(BATCH, count - sent) });
     const next = batch.entries();
     const work = async () => {
       for (const [index, each] of next) {

@@ -5,7 +5,7 @@
  * fast-check makes the values, so a seed always gives the same ones. Its bridge to zod does not know zod 4. So this file reads
  * the JSON schema that zod itself writes.
  */
-import fc, { type Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { z } from 'zod';
 
 /** The parts of a JSON schema that zod writes for our schemas. */
@@ -84,7 +84,7 @@ const hostileNumbers = [
 const deepList = JSON.parse(`${'['.repeat(2_000)}${']'.repeat(2_000)}`) as unknown;
 
 /** Values of any type that no schema expects. */
-export const hostile: Arbitrary<unknown> = fc.oneof(
+export const hostile: fc.Arbitrary<unknown> = fc.oneof(
   { weight: 6, arbitrary: fc.constantFrom(...hostileTexts) },
   { weight: 3, arbitrary: fc.constantFrom(...hostileNumbers) },
   { weight: 2, arbitrary: fc.constantFrom<unknown>(null, true, false, [], {}, [[]], { length: 1e9 }, deepList) },
@@ -93,15 +93,15 @@ export const hostile: Arbitrary<unknown> = fc.oneof(
 );
 
 /** Returns values for this schema. Each value in them is hostile instead with a small probability. */
-export function valuesOf(schema: z.ZodType): Arbitrary<unknown> {
+export function valuesOf(schema: z.ZodType): fc.Arbitrary<unknown> {
   return spoiled(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as JsonSchema);
 }
 
-function spoiled(schema: JsonSchema): Arbitrary<unknown> {
+function spoiled(schema: JsonSchema): fc.Arbitrary<unknown> {
   return fc.oneof({ weight: 14, arbitrary: right(schema) }, { weight: 1, arbitrary: hostile });
 }
 
-function right(schema: JsonSchema): Arbitrary<unknown> {
+function right(schema: JsonSchema): fc.Arbitrary<unknown> {
   const choices = schema.anyOf ?? schema.oneOf;
   if (choices !== undefined) return fc.oneof(...choices.map(right));
   if (schema.const !== undefined) return fc.constant(schema.const);
@@ -126,12 +126,12 @@ function right(schema: JsonSchema): Arbitrary<unknown> {
   }
 }
 
-function integerOf({ minimum, maximum, exclusiveMinimum }: JsonSchema): Arbitrary<number> {
+function integerOf({ minimum, maximum, exclusiveMinimum }: JsonSchema): fc.Arbitrary<number> {
   const lowest = minimum ?? (exclusiveMinimum === undefined ? Number.MIN_SAFE_INTEGER : exclusiveMinimum + 1);
   return fc.maxSafeInteger().map((number) => Math.max(lowest, Math.min(maximum ?? Number.MAX_SAFE_INTEGER, number)));
 }
 
-function textOf({ pattern, format, minLength = 0, maxLength = 200 }: JsonSchema): Arbitrary<string> {
+function textOf({ pattern, format, minLength = 0, maxLength = 200 }: JsonSchema): fc.Arbitrary<string> {
   if (format === 'date-time') {
     const min = new Date('0001-01-01T00:00:00Z');
     const times = fc.date({ min, max: new Date('9999-12-31T23:59:59Z'), noInvalidDate: true });
@@ -148,7 +148,7 @@ function textOf({ pattern, format, minLength = 0, maxLength = 200 }: JsonSchema)
   return fc.oneof(fc.string(length), fc.string({ ...length, unit: 'grapheme' }), fc.stringMatching(/^[a-z]{1,8}$/));
 }
 
-function objectOf({ properties, additionalProperties }: JsonSchema): Arbitrary<unknown> {
+function objectOf({ properties, additionalProperties }: JsonSchema): fc.Arbitrary<unknown> {
   if (properties === undefined) {
     const values = typeof additionalProperties === 'object' ? additionalProperties : {};
     return fc.dictionary(fc.string(), spoiled(values), { maxKeys: 4 });

@@ -7,7 +7,7 @@ import { evaluateStatus } from '@proxpanel/cli/cluster/evaluate-status';
 import { wellMain } from '@proxpanel/cli/testing/test-status';
 import { conditionSchema } from '@proxpanel/contracts/health/conditions';
 import { briefCondition } from '@proxpanel/failover/notifications/brief-condition';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defaultPlacement } from '@proxpanel/contracts/cluster/placement';
 
@@ -104,7 +104,7 @@ const FAULTS: [code: string, exitCode: number, inject: (cluster: SeenCluster) =>
   ['restart_pending', 0, inMemory({ pendingRestart: [{ name: 'shared_buffers', wanted: '2', running: '1' }] })],
 ];
 
-test('all views give the answer of the worst fault', () => {
+test('all views give the answer of the worst fault', async () => {
   const agree = (faults: typeof FAULTS): void => {
     const cluster = seenByMain();
     for (const [, , inject] of faults) inject(cluster);
@@ -122,7 +122,9 @@ test('all views give the answer of the worst fault', () => {
     const allowed = ['info', 'warning', 'critical'].slice(0, worst + 1);
     expect(status.notices.filter(({ severity }) => !allowed.includes(severity))).toEqual([]);
   };
-  fc.assert(fc.property(fc.subarray(FAULTS), agree), { examples: FAULTS.map((fault): [typeof FAULTS] => [[fault]]) });
+  await fc.assert(fc.property(fc.subarray(FAULTS), agree), {
+    examples: FAULTS.map((fault): [typeof FAULTS] => [[fault]]),
+  });
 });
 
 test.for(FAULTS)('the alert of %s has the names that it uses', ([code, , inject]) => {

@@ -23,13 +23,11 @@ export function saidText(of: Sentence): string {
 export function withoutMarks(text: string, said: Said | undefined): string {
   const names = (said ?? []).flatMap((part) => (typeof part === 'string' ? [] : Object.values(part.values).flat()));
   const isName = (value: string | number | Sentence): value is string => typeof value === 'string';
-  return (
-    names
-      .filter(isName)
-      .flatMap((name) => [name, isolated(withPageTimes(name))])
-      // With a text in place of the function, a name such as "A$$B" would lose a character.
-      .reduce((shown, name) => shown.replaceAll(`"${name}"`, () => name), text)
-  );
+  return names
+    .filter(isName)
+    .flatMap((name) => [name, isolated(withPageTimes(name))])
+    // With a text in place of the function, a name such as "A$$B" would lose a character.
+    .reduce((shown, name) => shown.replaceAll(`"${name}"`, () => name), text);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** What an admin does on pages other than Cluster and Subscribers: services, routers, money, the audit log and images. */
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { agoIso, mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import {
   auditEntry,
@@ -84,6 +84,9 @@ test('each router’s line can be copied, there is a script for all, and no secr
   const script = screen.getByRole('link', { name: 'Script for all routers' });
   expect(script.getAttribute('href')).toBe('/api/nas/routers.rsc');
   expect(dialog.getByText(/^Only for a router with a single RADIUS entry.*main server’s address/)).toBeTruthy();
+  // As on a panel with http.
+  vi.stubGlobal('isSecureContext', false);
+  onTestFinished(() => void vi.unstubAllGlobals());
   const copied: string[] = [];
   Object.defineProperty(document, 'execCommand', {
     configurable: true,

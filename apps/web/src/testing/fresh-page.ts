@@ -26,6 +26,15 @@ configure({
 const internals = Reflect.get(React, '__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE') as object;
 Object.defineProperty(internals, 'recentlyCreatedOwnerStacks', { get: () => Infinity, set: () => {} });
 
+// happy-dom lacks `size`. react-hook-form would then take every untouched list as edited, and replace the form's value by the
+// first choice.
+Object.defineProperty(HTMLSelectElement.prototype, 'size', {
+  configurable: true,
+  get(this: HTMLSelectElement) {
+    return Number(this.getAttribute('size'));
+  },
+});
+
 const address = location.href;
 const originals = [document, navigator].map((object) => ({ object, names: Object.getOwnPropertyNames(object) }));
 

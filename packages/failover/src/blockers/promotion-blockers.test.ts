@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forecastLoss } from '../replication/loss-forecast.ts';
 import type { ReplayFacts } from '../decision/observation.ts';
@@ -154,8 +154,8 @@ test('a replay that runs is no warning, and one that the promotion cannot repair
   expect(warnings({ ...mainDead, replay: { state: 'stopped', lowerSettings: [], remedy: 'psql' } })).toEqual([]);
 });
 
-test('a main that may be alive always asks for the name', () => {
-  fc.assert(
+test('a main that may be alive always asks for the name', async () => {
+  await fc.assert(
     fc.property(fc.option(fc.nat({ max: 300_000 })), fc.boolean(), (mainAnsweredAgeMs, refuses) => {
       const mainContact = refuses ? 'refuses' : 'silent';
       const evaluation = evaluatePromotion({ ...mainDead, mainAnsweredAgeMs, mainContact });

@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@proxpanel/contracts/roles';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { evaluateNodeHealth, type NodeHealthFacts } from './node-health.ts';
 
@@ -90,8 +90,8 @@ const anyFacts: fc.Arbitrary<NodeHealthFacts> = fc.record({
   cloning: fc.boolean(),
 });
 
-test('online is said only with flowing WAL, an answered probe, and a young heartbeat or a young main', () => {
-  fc.assert(
+test('online is said only with flowing WAL, an answered probe, and a young heartbeat or a young main', async () => {
+  await fc.assert(
     fc.property(anyFacts, (facts) => {
       const { status, reason } = evaluateNodeHealth(facts);
       expect(reason.sentence).toMatch(/^[A-Z].*\.$/);
@@ -102,8 +102,8 @@ test('online is said only with flowing WAL, an answered probe, and a young heart
   );
 });
 
-test('evaluating again with the evaluated status changes nothing', () => {
-  fc.assert(
+test('evaluating again with the evaluated status changes nothing', async () => {
+  await fc.assert(
     fc.property(anyFacts, (facts) => {
       const { status } = evaluateNodeHealth(facts);
       // An earlier main called the node offline, although its heartbeat was young. Then the first evaluation corrects that.

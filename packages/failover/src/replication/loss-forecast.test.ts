@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forecastLoss, withUnseenWrites, type LossFacts } from './loss-forecast.ts';
 
@@ -89,9 +89,9 @@ test('a position that was not told is unknown', () => {
   );
 });
 
-test('loss and waiting together reach from the replayed position to the end of main', () => {
+test('loss and waiting together reach from the replayed position to the end of main', async () => {
   const lsn = fc.bigInt({ min: 0n, max: 2n ** 50n });
-  fc.assert(
+  await fc.assert(
     fc.property(lsn, lsn, lsn, (mainWriteLsn, receivedLsn, replayedLsn) => {
       const { lossBytes, waitBytes } = forecastLoss({ ...facts, mainWriteLsn, receivedLsn, replayedLsn });
       const held = receivedLsn > replayedLsn ? receivedLsn : replayedLsn;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatLsn, lsnDistanceBytes, parseLsn, recordLsnSample, replayLagSeconds, type LsnSample } from './lsn.ts';
 
@@ -12,8 +12,8 @@ test('an LSN is read and written as PostgreSQL does', () => {
   expect(parseLsn('ffffffff/ffffffff')).toBe(2n ** 64n - 1n);
 });
 
-test('what is written is read back', () => {
-  fc.assert(
+test('what is written is read back', async () => {
+  await fc.assert(
     fc.property(lsns, (lsn) => {
       expect(parseLsn(formatLsn(lsn))).toBe(lsn);
     }),
@@ -32,9 +32,9 @@ test('a number outside of 64 bits is no LSN', () => {
   expect(() => formatLsn(2n ** 64n)).toThrow(RangeError);
 });
 
-test('a distance is never negative, and one of both directions is 0', () => {
+test('a distance is never negative, and one of both directions is 0', async () => {
   expect(lsnDistanceBytes(0x1_00000010n, 0xffff_fff0n)).toBe(32);
-  fc.assert(
+  await fc.assert(
     fc.property(lsns, lsns, (one, other) => {
       const distances = [lsnDistanceBytes(one, other), lsnDistanceBytes(other, one)];
       expect(Math.min(...distances)).toBe(0);
@@ -116,8 +116,8 @@ test('a long history is thinned to a few per cent of each age, and the oldest sa
   }
 });
 
-test('a thinned history is short, rises strictly, and answers with a lower bound that is 0 only when it should be', () => {
-  fc.assert(
+test('a thinned history is short, rises strictly, and answers with a lower bound that is 0 only when it should be', async () => {
+  await fc.assert(
     fc.property(writes, fc.integer({ min: 3, max: 20 }), fc.nat({ max: 119 }), (samples, keep, index) => {
       const full = record(samples, Number.POSITIVE_INFINITY);
       const thin = record(samples, keep);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type CurrentTimelines, comparePromotionHistories, type PromotionRecord } from './promotion-history.ts';
 
@@ -80,8 +80,8 @@ const pasts = fc.array(fc.bigInt({ min: 1n, max: 1_000_000n }), { minLength: 1, 
   });
 });
 
-test('a node that stopped anywhere in the common past follows exactly if it ended by the next fork', () => {
-  fc.assert(
+test('a node that stopped anywhere in the common past follows exactly if it ended by the next fork', async () => {
+  await fc.assert(
     fc.property(pasts, fc.nat(), fc.bigInt({ min: 0n, max: 9_000_000n }), (mains, cut, ownLastLsn) => {
       const known = cut % (mains.length + 1);
       const nextFork = mains[known]?.forkLsn;
@@ -93,9 +93,9 @@ test('a node that stopped anywhere in the common past follows exactly if it ende
   );
 });
 
-test('a node with a promotion of its own never follows', () => {
+test('a node with a promotion of its own never follows', async () => {
   const own = { promotionId: 'mine', timeline: 2, forkLsn: 5n };
-  fc.assert(
+  await fc.assert(
     fc.property(pasts, fc.nat(), fc.bigInt({ min: 0n, max: 9_000_000n }), (mains, cut, ownLastLsn) => {
       const mine = [...mains.slice(0, cut % (mains.length + 1)), own];
       expect(comparePromotionHistories(mine, mains, ownLastLsn).mayFollow).toBe(false);

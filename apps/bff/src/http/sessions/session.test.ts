@@ -143,9 +143,13 @@ test('a value that plain SQL has set, with milliseconds, gives a session too', a
 });
 
 /** Signs claims as a holder of the keys may: whatever he likes. */
-function forge(claims: Record<string, unknown>, keys = makeServerKeys(), alg = 'EdDSA'): Promise<string> {
+function forge(
+  claims: Record<string, unknown>,
+  keys = makeServerKeys(),
+  { alg = 'EdDSA', kid = keys.public_key } = {},
+): Promise<string> {
   const key = alg === 'EdDSA' ? privateKeyOf('Ed25519', keys) : new TextEncoder().encode(keys.public_key);
-  return new SignJWT(claims).setProtectedHeader({ alg, kid: keys.public_key }).sign(key);
+  return new SignJWT(claims).setProtectedHeader({ alg, kid }).sign(key);
 }
 
 function claimsAt(ms: number) {
@@ -158,10 +162,9 @@ test('another algorithm, another key, a missing claim or an unknown role is no s
   const { member_keys: keys } = nodeFile.get();
   const whole = claimsAt(clock.ms);
   expect(await sessions.verify(await forge(whole, keys))).not.toBeNull();
-  expect(await sessions.verify(await forge(whole, keys, 'HS256'))).toBeNull();
+  expect(await sessions.verify(await forge(whole, keys, { alg: 'HS256' }))).toBeNull();
   expect(await sessions.verify(await forge(whole))).toBeNull();
-  const impostor = { ...makeServerKeys(), public_key: keys.public_key };
-  expect(await sessions.verify(await forge(whole, impostor))).toBeNull();
+  expect(await sessions.verify(await forge(whole, makeServerKeys(), { kid: keys.public_key }))).toBeNull();
   expect(await sessions.verify(await forge({ ...whole, role: 'root' }, keys))).toBeNull();
   for (const claim of Object.keys(whole)) {
     const { [claim as 'sub']: _left, ...rest } = whole;
