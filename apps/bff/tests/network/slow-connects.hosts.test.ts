@@ -24,7 +24,7 @@ RULES
 exec "$@"`;
 
 const PROGRAM = `
-import '../src/context/name-lookup.ts';
+import './src/context/name-lookup.ts';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { callMonitor } from '@proxpanel/adapters/notifications/call-monitor';
