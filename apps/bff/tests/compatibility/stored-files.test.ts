@@ -13,6 +13,7 @@ import { lostRowListSchema } from '@proxpanel/contracts/cluster/lost-rows';
 import { operationSchema } from '@proxpanel/contracts/cluster/operations';
 import { signInSchema } from '@proxpanel/contracts/accounts/sessions';
 import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { openAccountFile } from '@proxpanel/adapters/host/state/account-file';
 import { openListFile } from '@proxpanel/adapters/host/state/list-file';
 import { openLostRowFiles } from '@proxpanel/adapters/host/state/lost-row-files';
 import { openNodeFile, readNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
@@ -145,6 +146,16 @@ test.each(releasesWith('secondary/notification-targets.json'))('the channels of 
   expect(secrets).toEqual(expect.arrayContaining(Object.values(CHANNEL_SECRETS).flatMap(Object.values)));
 });
 
+test.each(releasesWith('secondary/accounts.json'))('accounts.json of %s opens whole', async (release) => {
+  const state = copyOf(release);
+  const stored = state.read('accounts.json');
+  const file = await openAccountFile(state);
+  rmSync(state.pathOf('accounts.json'));
+  await file.save(file.found);
+  expect(file.found).not.toEqual([]);
+  expect(state.read('accounts.json')).toEqual(stored);
+});
+
 test.each(releasesWith('secondary/hooks.json'))('hooks.json of %s opens whole', async (release) => {
   const state = copyOf(release);
   expect(await openHooks(state).load()).toEqual(state.read('hooks.json'));
@@ -212,6 +223,7 @@ describe('a newer format is refused, and stays as it is', () => {
 
   test.each<[string, (state: State) => Promise<unknown>]>([
     ['node.json', openNodeFile],
+    ['accounts.json', openAccountFile],
     ['revocations.json', openRevocationFile],
     ['radius.json', ({ stateDir }) => readRadiusRecord(stateDir)],
     ['https.json', ({ stateDir }) => httpsFiles(stateDir).setting.read()],
