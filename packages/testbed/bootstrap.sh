@@ -87,7 +87,6 @@ case $command in
   package-docker) exec sh packaging/docker/build.sh "$@" ;;
   test-install)
     rm -rf node_modules/.package
-    mkdir node_modules/.package
     PROXPANEL_PACKAGE=$(COMPRESSION=zstd sh packaging/debian/build.sh node_modules/.package)
     PROXPANEL_DOCKER=$(sh packaging/docker/build.sh node_modules/.package)
     PROXPANEL_RELEASE=$(sh packaging/debian/build-release.sh /var/cache/proxpanel-testbed/releases 2.0.0)

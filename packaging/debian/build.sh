@@ -3,6 +3,7 @@
 # dpkg/ has what dpkg itself reads, and system/ what systemd, apt and other programs of Debian read.
 set -eu
 umask 022
+mkdir -p "${1:-.}"
 target=$(realpath "${1:-.}")
 cd "$(dirname "$0")"
 version=${PROXPANEL_BUILD:?is the version of the build, which packages/testbed/bootstrap.sh sets}

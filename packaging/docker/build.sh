@@ -3,6 +3,7 @@
 # compose.yaml and all that docker needs to build the images. `npm run package:docker` calls it after the build.
 set -eu
 umask 022
+mkdir -p "${1:-.}"
 target=$(realpath "${1:-.}")
 cd "$(dirname "$0")"
 # A tag of docker has neither "~" nor "+".
