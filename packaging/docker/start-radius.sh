@@ -24,8 +24,12 @@ runs() { [[ -n $server ]] && kill -0 "$server" 2>/dev/null; }
 
 stop_server() {
   if runs; then kill "$server" 2>/dev/null; fi
-  # A signal ends `wait` too early.
-  while runs; do wait "$server"; done
+  # A FreeRADIUS that hangs ignores the signal. The panel's container waits 120 s for a restart.
+  local deadline=$((SECONDS + 30))
+  while runs; do
+    if ((SECONDS >= deadline)); then kill -KILL "$server" 2>/dev/null; fi
+    sleep 0.1
+  done
   server=''
 }
 
