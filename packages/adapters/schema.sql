@@ -1,4 +1,4 @@
--- The panel's database after the migration 0033_audit_indexes, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0034_sign_in_functions, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -1883,6 +1883,41 @@ AS $function$
     PERFORM panel_require_key();
     sealed := '\x02'::bytea || nonce || encrypt_iv(convert_to(clear, 'UTF8'), panel_key('encrypt'), nonce, 'aes-cbc/pad:pkcs');
     RETURN sealed || hmac(sealed, panel_key('authenticate'), 'sha256');
+  END $function$;
+
+CREATE FUNCTION panel_sign_in_check(text)
+ RETURNS TABLE(item_id integer, item_owner text, item_attribute text, item_value text, item_op text)
+ LANGUAGE plpgsql
+ STABLE
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET jit TO 'off'
+AS $function$
+  BEGIN RETURN QUERY 
+  SELECT 0, '', (
+  CASE WHEN attribute <> 'Expiration' THEN attribute
+       WHEN value::bigint <= extract(epoch FROM now()) THEN 'ProxPanel-Expired-At' ELSE attribute END)::text, value::text, op::text FROM radcheck WHERE username = $1
+  UNION ALL SELECT 0, '', 'ProxPanel-May-Reject', '1', ':=' WHERE 
+  CASE WHEN pg_is_in_recovery()
+       THEN pg_last_wal_receive_lsn() = pg_last_wal_replay_lsn() AND EXISTS (SELECT FROM pg_stat_wal_receiver)
+       ELSE current_setting('transaction_read_only') = 'off' END;
+  END $function$;
+
+CREATE FUNCTION panel_sign_in_reply(text)
+ RETURNS TABLE(item_id integer, item_owner text, item_attribute text, item_value text, item_op text)
+ LANGUAGE plpgsql
+ STABLE
+ SET plan_cache_mode TO 'force_generic_plan'
+ SET jit TO 'off'
+AS $function$
+  BEGIN RETURN QUERY 
+  SELECT 0, '', (attribute)::text, value::text, op::text FROM (
+    SELECT DISTINCT ON (attribute) * FROM (
+      SELECT 0 AS rank, id, attribute, value, op FROM radreply WHERE username = $1
+      UNION ALL
+      SELECT 1, id, attribute, value, op FROM radgroupreply
+       WHERE groupname = (SELECT groupname FROM radusergroup WHERE username = $1)) AS offered
+     ORDER BY attribute, rank) AS chosen
+   ORDER BY rank, id;
   END $function$;
 
 CREATE FUNCTION panel_slow_rate(subscriber integer)

@@ -87,8 +87,8 @@ export class RadiusServer {
   }
 
   /** Stops FreeRADIUS (SIGTERM). Does nothing if it is not running. */
-  async stop(): Promise<void> {
-    await this.#daemon?.end('SIGTERM');
+  async stop(deadlineMs?: number): Promise<void> {
+    await this.#daemon?.end('SIGTERM', deadlineMs);
   }
 
   /** Sends SIGKILL and waits until FreeRADIUS has ended. */

@@ -48,9 +48,9 @@ test.each(releases)('a strict router is served from the schema of %s', async (re
 
   await router.stop(Object.assign(await connect(), { downloadBytes: 5e9 }));
   await connect();
+  // Without this column, the records wait in the spool until main is updated.
+  if (!readRecorded(release, 'database.sql.gz').includes('source_address')) await server.bff.start();
   await expect.poll(stored).toEqual(['0 open', '5000000000 ended']);
   await router.reboot();
-  // Without this table, the record waits in the spool until main is updated.
-  if (!readRecorded(release, 'database.sql.gz').includes('nasreload')) await server.bff.start();
   await expect.poll(stored).toEqual(['0 ended', '5000000000 ended']);
 });

@@ -36,6 +36,7 @@ async function expectOldMainToFollow(oldMain: TestServer, main: TestServer) {
   expect(await work.findLostSales(main)).toEqual([]);
   await free(oldMain);
   await work.waitForService(main, [main, oldMain]);
+  await work.waitForRadius();
   expect((await waitUntilSettled(pair)).main).toBe(main);
 }
 

@@ -18,6 +18,7 @@ export function testRow(title: string, options: SiteOptions, strike: (site: Site
     await using site = await openSite(durability === 'sync', options);
     try {
       await strike(site);
+      await site.work.stopRadius();
     } catch (error) {
       for (const { name, bff } of site.both)
         process.stderr.write(`--- the BFF of ${name} said last:\n${bff.readLog().slice(-5_000)}\n`);
@@ -109,10 +110,11 @@ export async function expectTakeover(site: Site, riskSinceMs?: number): Promise<
   await expectKept(site, spare, riskSinceMs);
 }
 
-/** Expects that the pair is whole again: `main` sells, both servers sign the new customer in, and the sales are kept. */
+/** Expects that the pair is whole again: `main` sells, both servers sign in and deliver accounting, and the sales are kept. */
 export async function expectWhole(site: Site, main: TestServer, riskSinceMs?: number): Promise<void> {
   expect((await waitUntilSettled(site.pair, 180_000)).main.name).toBe(main.name);
   await site.work.waitForService(main, site.both);
+  await site.work.waitForRadius();
   await expectKept(site, main, riskSinceMs);
 }
 

@@ -1,6 +1,5 @@
 /** A small provider's work on a pair, and the two things that count after a fault: a sale, and a RADIUS sign-in. */
-import { randomUUID } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
+import { readSpool } from '@proxpanel/adapters/radius/monitoring/read-spool';
 import type { Acknowledgement } from '@proxpanel/testbed/ha/evaluate';
 import { startWriters, type Writers } from '@proxpanel/testbed/ha/writers';
 import { throughPanel } from '@proxpanel/testbed/ha/write-targets';
@@ -8,10 +7,12 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Pair } from '@proxpanel/testbed/pair';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
-import { RadiusClient, type RadiusEntry } from '@proxpanel/testbed/router/radius-client';
+import { RadiusClient, type ClientOptions } from '@proxpanel/testbed/router/radius-client';
+import { entryOf } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { subscribersOf } from './panel-status.ts';
+import { RadiusTraffic, SMALL_PROVIDER, STORED_MARKS, type TrafficRate } from './radius-traffic.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const PASSWORD = 'a-password';
@@ -19,6 +20,8 @@ const REGULAR = 'regular';
 const PAUSE_MS = 2_000;
 /** How long the staff wait for an answer. */
 const PATIENCE_MS = 5_000;
+/** FreeRADIUS may first have to notice that a server is gone. */
+const RADIUS_STOP_MS = 15_000;
 
 /** Staff who try to sell a subscription on each of these servers, every two seconds. */
 export function startSelling(servers: readonly (readonly [string, PanelClient])[], serviceId?: number): Writers {
@@ -29,18 +32,17 @@ export function startSelling(servers: readonly (readonly [string, PanelClient])[
 
 export class OrdinaryWork implements AsyncDisposable {
   readonly selling: Writers;
+  readonly traffic: RadiusTraffic;
   readonly #pair: Pair;
   readonly #radius: readonly [RadiusServer, RadiusServer];
-  readonly #stop = new AbortController();
-  readonly #surfing: Promise<void>;
 
-  constructor(pair: Pair, radius: readonly [RadiusServer, RadiusServer], serviceId: number) {
+  constructor(pair: Pair, radius: readonly [RadiusServer, RadiusServer], serviceId: number, rate: TrafficRate) {
     [this.#pair, this.#radius] = [pair, radius];
     this.selling = startSelling(
       [...pair.panels].map(([{ name }, panel]) => [name, panel]),
       serviceId,
     );
-    this.#surfing = this.#keepSurfing();
+    this.traffic = new RadiusTraffic({ ...this.#routerFor(radius), username: REGULAR, password: PASSWORD, rate });
   }
 
   radiusOf(server: TestServer): RadiusServer {
@@ -60,7 +62,8 @@ export class OrdinaryWork implements AsyncDisposable {
 
   /** Waits until this server's RADIUS accepts the subscriber. Default: one who was sold before the work began. */
   async waitForSignIn(server: TestServer, username = REGULAR): Promise<void> {
-    using router = this.#connect([this.radiusOf(server)]);
+    using stack = new DisposableStack();
+    const router = stack.adopt(new RadiusClient(this.#routerFor([this.radiusOf(server)])), (each) => each.close());
     await waitFor(async () => (await router.request('Access-Request', loginOf(username)))?.code, {
       describe: `${server.name} to sign ${username} in`,
       until: (code) => code === 'Access-Accept',
@@ -82,36 +85,39 @@ export class OrdinaryWork implements AsyncDisposable {
     return sales.filter(({ id }) => !kept.has(id));
   }
 
+  /** Returns the marks of the acknowledged accounting records that this server's database lacks. */
+  async findMissingRecords(server: TestServer): Promise<string[]> {
+    const marks = [...this.traffic.acknowledged];
+    const stored = new Set((await server.postgres.query<{ mark: string }>(STORED_MARKS)).map(({ mark }) => mark));
+    return marks.filter((mark) => !stored.has(mark));
+  }
+
+  /** Waits until each running FreeRADIUS has signed a subscriber in, and has delivered what is in its spool now. */
+  async waitForRadius(): Promise<void> {
+    const sinceMs = Date.now();
+    for (const { server, spoolDirectory } of this.#radius.filter((radius) => radius.isRunning())) {
+      await this.waitForSignIn(server);
+      await waitFor(() => readSpool(spoolDirectory, sinceMs), {
+        describe: `${server.name} to deliver its spool`,
+        until: ({ age_ms }) => age_ms === 0,
+        intervalMs: 250,
+        deadlineMs: 90_000,
+      });
+    }
+  }
+
+  /** Stops each FreeRADIUS amid its traffic. Rejects if one does not stop within seconds. */
+  async stopRadius(): Promise<void> {
+    await Promise.all(this.#radius.map((radius) => radius.stop(RADIUS_STOP_MS)));
+  }
+
   /** Ends the work. FreeRADIUS ends with the testbed. */
   async [Symbol.asyncDispose](): Promise<void> {
-    this.#stop.abort();
-    await Promise.all([this.selling.stop(), this.#surfing]);
+    await Promise.all([this.selling.stop(), this.traffic.stop()]);
   }
 
-  async #keepSurfing(): Promise<void> {
-    const { signal } = this.#stop;
-    // The pause rejects only when the work ends.
-    while (!signal.aborted)
-      await Promise.all([this.#surf(), delay(PAUSE_MS, undefined, { signal }).catch(() => undefined)]);
-  }
-
-  /** One short session, at a router with an entry for each server. */
-  async #surf(): Promise<void> {
-    using router = this.#connect(this.#radius);
-    if ((await router.request('Access-Request', loginOf(REGULAR)))?.code !== 'Access-Accept') return;
-    const session = { 'User-Name': REGULAR, 'Acct-Session-Id': randomUUID() };
-    for (const type of ['Start', 'Stop'])
-      await router.request('Accounting-Request', { ...session, 'Acct-Status-Type': type });
-  }
-
-  #connect(servers: readonly RadiusServer[]): RadiusClient & Disposable {
-    const entries = servers.map(({ server, port, accountingPort }): RadiusEntry => ({
-      address: server.address,
-      port,
-      accountingPort,
-    }));
-    const router = new RadiusClient({ entries, secret: SECRET, address: routerAddressOf(this.#pair) });
-    return Object.assign(router, { [Symbol.dispose]: () => router.close() });
+  #routerFor(servers: readonly RadiusServer[]): ClientOptions {
+    return { entries: servers.map(entryOf), secret: SECRET, address: routerAddressOf(this.#pair) };
   }
 }
 
@@ -122,16 +128,17 @@ const routerAddressOf = ({ one, testbed }: Pair): string =>
 
 /**
  * Starts FreeRADIUS on both servers, and then the work: every two seconds, staff try to sell a subscription on each server, and
- * a customer has a short session. Returns once a new customer has signed in on both. Call it once for a pair, while `one` is main.
+ * routers send sign-ins and accounting to both. Returns once a new customer has signed in on both. Call it once for a pair, while
+ * `one` is main.
  */
-export async function startOrdinaryWork(pair: Pair): Promise<OrdinaryWork> {
+export async function startOrdinaryWork(pair: Pair, rate: TrafficRate = SMALL_PROVIDER): Promise<OrdinaryWork> {
   const { one, other, onePanel: panel } = pair;
   const add = (path: string, body: object): Promise<{ id: number }> =>
     panel.expectOk(panel.post<{ id: number }>(path, body));
   await add('/api/nas', { name: 'router', address: routerAddressOf(pair), secret: SECRET });
   const { id } = await add('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 });
   await add('/api/subscribers', { username: REGULAR, password: PASSWORD, service_id: id });
-  const work = new OrdinaryWork(pair, [await startRadius(one), await startRadius(other)], id);
+  const work = new OrdinaryWork(pair, [await startRadius(one), await startRadius(other)], id, rate);
   try {
     await work.waitForService(one, [one, other]);
     return work;

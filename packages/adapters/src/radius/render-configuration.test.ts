@@ -101,6 +101,10 @@ test('FreeRADIUS 3.2.7 does not learn anew every minute whether a router is a pr
   expect(fileOf({}, 'radiusd.conf')).toMatch(/^security \{[^}]*^\tlimit_proxy_state = no$/m);
 });
 
+test('no SQL module has an open_query, which can deadlock FreeRADIUS', () => {
+  for (const { name, text } of renderConfiguration(settings)) expect(text, name).not.toMatch(/^\s*open_query/m);
+});
+
 test('the spool keeps every attribute that the statements read', () => {
   const read = renderAccountingQueries().match(/(?<=%\{(?:base64:&|integer:)?)[A-Z][\w-]+/g) ?? [];
   const kept = fileOf({}, 'record-format.conf').match(/(?<=pairs:&|integer:)[\w-]+|FreeRADIUS-[\w-]+(?= = )/g) ?? [];

@@ -23,7 +23,6 @@ type Kind = 'start' | 'interim-update' | 'stop';
 /** Returns for each column its SQL value for one accounting record. */
 function columnsOf(kind: Kind): Record<string, string> {
   return {
-    // The first parameter: see `prepareQuery`.
     source_address: SOURCE,
     acctsessionid: routerText('Acct-Session-Id'),
     acctuniqueid: `'%{Acct-Unique-Session-Id}'`,
@@ -92,30 +91,12 @@ function merged(column: string): string {
   }
 }
 
-function upsertQuery(missingColumn?: string): string {
-  const exists = (column: string): boolean => column !== missingColumn;
-  const columns = Object.keys(columnsOf('start'));
-  const parameters = columns.flatMap((column, index) => (exists(column) ? [`$${String(index + 1)}`] : []));
-  return [
-    `INSERT INTO radacct (${columns.filter(exists).join(', ')}) VALUES (${parameters.join(', ')})`,
-    `ON CONFLICT (acctuniqueid) DO UPDATE SET ${Object.keys(merging).filter(exists).map(merged).join(', ')}`,
-  ].join(' ');
-}
-
-/**
- * An older main has no `source_address`. A parameter whose type is declared may stay unused, so records are sent alike to both.
- * After main's update, the next connection has the column.
- */
-function prepareQuery(): string {
-  const prepare = (query: string): string => `EXECUTE $sql$PREPARE store_record (inet) AS ${query}$sql$;`;
-  return [
-    `DO $do$ BEGIN ${prepare(upsertQuery())}`,
-    `EXCEPTION WHEN undefined_column THEN ${prepare(upsertQuery('source_address'))} END $do$`,
-  ].join(' ');
-}
-
 function recordQuery(kind: Kind): string {
-  return `EXECUTE store_record (${Object.values(columnsOf(kind)).join(', ')})`;
+  const columns = columnsOf(kind);
+  return [
+    `INSERT INTO radacct (${Object.keys(columns).join(', ')}) VALUES (${Object.values(columns).join(', ')})`,
+    `ON CONFLICT (acctuniqueid) DO UPDATE SET ${Object.keys(merging).map(merged).join(', ')}`,
+  ].join(' ');
 }
 
 const entryOf = (source: string): string =>
@@ -123,11 +104,11 @@ const entryOf = (source: string): string =>
 
 /**
  * Selects the open sessions that have the sender's NAS-IP-Address, but came from another router in the panel. If either source
- * is unknown, a session counts as the sender's. An older main has no `source_address`: the name then means the outer null.
+ * is unknown, a session counts as the sender's.
  * `OFFSET 0` makes PostgreSQL look a router up once for each source, not for each session.
  */
 const OTHER_ROUTERS_SESSIONS = `
-  SELECT unnest(ids) FROM (SELECT NULL::inet AS source_address) AS missing, LATERAL (
+  SELECT unnest(ids) FROM (
     SELECT source_address AS source, array_agg(radacctid) AS ids FROM radacct
      WHERE acctstoptime IS NULL AND nasipaddress = ${ROUTER} GROUP BY 1 OFFSET 0) AS sources
    WHERE ${SOURCE} IS NOT NULL AND ${entryOf('source')} <> coalesce(${entryOf(SOURCE)}, 0)`;
@@ -181,9 +162,7 @@ export function renderAccountingQueries(): string {
   });
   const section = (name: string, texts: readonly string[]): string =>
     `\t\t${name} {\n${texts.map((query) => `\t\t\tquery = "${query}"\n`).join('')}\t\t}`;
-  return `open_query = "${prepareQuery()}"
-
-accounting {
+  return `accounting {
 	reference = "%{tolower:%{%{control:ProxPanel-Queries}:-store}.%{Acct-Status-Type}.query}"
 	store {
 ${queries.map(([name, query]) => section(name, [query])).join('\n')}

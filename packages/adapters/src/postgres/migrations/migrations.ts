@@ -32,6 +32,7 @@ import { RESELLER_MOVES, SKIP_UNMOVED } from './reseller-moves.ts';
 import { RETENTION } from './retention.ts';
 import { AUDIT_INDEXES, INVOICE_INDEXES, NOTE_INDEX } from './search-indexes.ts';
 import { SESSION_SUBSCRIBERS } from './session-subscribers.ts';
+import { SIGN_IN_FUNCTIONS } from './sign-in-functions.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
@@ -468,5 +469,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0033_audit_indexes': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...AUDIT_INDEXES),
+  },
+  '0034_sign_in_functions': {
+    up: (db) => runStatements(db, ...SIGN_IN_FUNCTIONS),
   },
 };
