@@ -19,11 +19,12 @@ const polling = { poll: { timeout: 30_000 } };
  */
 const EVERY_CORE = '100%';
 
-/** Shell and configuration files are imported as their text, as the build does it (apps/bff/build.mjs). */
+/** Scripts and configuration files are imported as their text, as the build does it (apps/bff/build.mjs). */
 const filesAsText: Plugin = {
   name: 'files-as-text',
   enforce: 'pre',
-  load: (id) => (/\.(sh|conf)$/.test(id) ? `export default ${JSON.stringify(readFileSync(id, 'utf8'))};` : undefined),
+  load: (id) =>
+    /\.(sh|conf|pl)$/.test(id) ? `export default ${JSON.stringify(readFileSync(id, 'utf8'))};` : undefined,
 };
 
 const everywhere = (suffix: string) => [`{apps,packages}/**/*${suffix}`, `e2e/**/*${suffix}`];

@@ -132,7 +132,7 @@ const result = await build({
   banner: { js: banner },
   // Native add-ons cannot be bundled. They are in node_modules beside the bundle.
   external: ['@node-rs/argon2', 'pg-native'],
-  loader: { '.sql': 'text', '.sh': 'text', '.conf': 'text' },
+  loader: { '.sql': 'text', '.sh': 'text', '.conf': 'text', '.pl': 'text' },
   logLevel: 'warning',
   metafile: true,
 });

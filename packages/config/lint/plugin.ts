@@ -14,7 +14,7 @@ const noRestrictedSyntax: Rule = {
 };
 
 const WITHOUT_EXTENSION =
-  /^\.{1,2}(\/(?!.*\.(ts|tsx|js|cjs|mjs|json|css|svg|png|woff2|txt|sql|sh|conf|po)(\?[a-z]+)?$).*)?$/;
+  /^\.{1,2}(\/(?!.*\.(ts|tsx|js|cjs|mjs|json|css|svg|png|woff2|txt|sql|sh|conf|pl|po)(\?[a-z]+)?$).*)?$/;
 
 /** `no-restricted-imports` cannot say this, because its patterns have no look-ahead. */
 const importExtension: Rule = {

@@ -17,7 +17,7 @@ import { ARABIC_CATALOG, translatedServerTexts } from './server-texts.ts';
 // The sources import these files as text, as the build does it.
 registerHooks({
   load(url, context, next) {
-    if (!/\.(sh|conf)$/.test(url)) return next(url, context);
+    if (!/\.(sh|conf|pl)$/.test(url)) return next(url, context);
     const source = `export default ${JSON.stringify(readFileSync(new URL(url), 'utf8'))};`;
     return { format: 'module', source, shortCircuit: true };
   },

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { readdir, readFile, rename, rm, symlink, writeFile, chown, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { SPOOLS } from '@proxpanel/adapters/radius/radius-settings';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { makePair } from '@proxpanel/testbed/pair';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
@@ -236,13 +237,13 @@ test('after any other error the record is tried again', async () => {
 
 test('on a full disk a record is not acknowledged', async () => {
   // A directory in place of its work file keeps the reader from taking the link away.
-  const spools = ['0', '1', '2', '3'].map((name) => join(radius.spoolDirectory, name));
-  for (const spool of spools) {
-    await symlink(spool, join(spool, 'detail.work'));
-    await symlink('/dev/full', join(spool, 'detail'));
+  const files = SPOOLS.map(({ file }) => join(radius.spoolDirectory, file));
+  for (const file of files) {
+    await symlink(dirname(file), `${file}.work`);
+    await symlink('/dev/full', file);
   }
   const isAcknowledged = await start('full', '1');
-  for (const name of ['detail', 'detail.work']) for (const spool of spools) await rm(join(spool, name));
+  for (const ending of ['', '.work']) for (const file of files) await rm(`${file}${ending}`);
   expect(isAcknowledged).toBe(false);
 });
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { makePair, waitUntilSettled } from '@proxpanel/testbed/pair';
 import { startOrdinaryWork } from '../support/ordinary-work.ts';
-import { LARGE_PROVIDER } from '../support/radius-traffic.ts';
+import { findMissingRecords, LARGE_PROVIDER } from '../support/radius-traffic.ts';
 import { askToSwitch, waitForOperation } from '../support/switchovers.ts';
 
 async function expectRadiusToSurvive(demotions: number): Promise<void> {
@@ -18,7 +18,7 @@ async function expectRadiusToSurvive(demotions: number): Promise<void> {
   await work.traffic.stop();
   expect(work.traffic.failures).toEqual([]);
   const { main } = await waitUntilSettled(pair);
-  await expect.poll(() => work.findMissingRecords(main), { interval: 500 }).toEqual([]);
+  await expect.poll(() => findMissingRecords(main, work.traffic), { interval: 500 }).toEqual([]);
   await work.stopRadius();
 }
 

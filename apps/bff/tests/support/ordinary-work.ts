@@ -12,7 +12,7 @@ import { entryOf } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { subscribersOf } from './panel-status.ts';
-import { RadiusTraffic, SMALL_PROVIDER, STORED_MARKS, type TrafficRate } from './radius-traffic.ts';
+import { RadiusTraffic, SMALL_PROVIDER, type TrafficRate } from './radius-traffic.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const PASSWORD = 'a-password';
@@ -83,13 +83,6 @@ export class OrdinaryWork implements AsyncDisposable {
     const sales = [...this.selling.acks];
     const kept = new Set(await subscribersOf(server));
     return sales.filter(({ id }) => !kept.has(id));
-  }
-
-  /** Returns the marks of the acknowledged accounting records that this server's database lacks. */
-  async findMissingRecords(server: TestServer): Promise<string[]> {
-    const marks = [...this.traffic.acknowledged];
-    const stored = new Set((await server.postgres.query<{ mark: string }>(STORED_MARKS)).map(({ mark }) => mark));
-    return marks.filter((mark) => !stored.has(mark));
   }
 
   /** Waits until each running FreeRADIUS has signed a subscriber in, and has delivered what is in its spool now. */

@@ -1,6 +1,7 @@
 /** The RADIUS traffic of a provider's routers, at a fixed rate, however slow the answers are. */
 import { randomUUID } from 'node:crypto';
 import { RadiusClient, type ClientOptions } from '@proxpanel/testbed/router/radius-client';
+import type { TestServer } from '@proxpanel/testbed/server';
 
 export interface TrafficRate {
   readonly signInsPerSecond: number;
@@ -90,4 +91,14 @@ export class RadiusTraffic implements AsyncDisposable {
     if (reply === null) this.failures.push(`${new Date().toISOString()} accounting: no answer`);
     else this.acknowledged.push(mark);
   }
+}
+
+/** Returns the marks of the acknowledged accounting records that this server's database lacks. */
+export async function findMissingRecords(
+  { postgres }: TestServer,
+  { acknowledged }: Pick<RadiusTraffic, 'acknowledged'>,
+): Promise<string[]> {
+  const marks = new Set(acknowledged);
+  const rows = await postgres.query<{ mark: string }>(STORED_MARKS);
+  return [...marks.difference(new Set(rows.map(({ mark }) => mark)))];
 }

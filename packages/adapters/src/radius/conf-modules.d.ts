@@ -4,3 +4,9 @@ declare module '*.conf' {
   // eslint-disable-next-line proxpanel/no-restricted-syntax -- this is how the build gives it
   export default text;
 }
+
+declare module '*.pl' {
+  const text: string;
+  // eslint-disable-next-line proxpanel/no-restricted-syntax -- this is how the build gives it
+  export default text;
+}

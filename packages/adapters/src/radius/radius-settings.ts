@@ -33,12 +33,33 @@ export interface ConfigurationFile {
   readonly text: string;
 }
 
+/** The directories in which accounting records wait for main. */
+export const SPOOL_DIRECTORIES = ['0', '1', '2', '3'] as const;
+
+export interface Spool {
+  /** The first hexadecimal digit of its records' `acctuniqueid`. So all records of one session stay in one spool, in their order. */
+  readonly digit: string;
+  /** The file that takes new records, relative to `spoolDirectory`. */
+  readonly file: string;
+  /** A pattern for the files that its reader delivers. */
+  readonly pattern: string;
+}
+
 /**
- * The names of the spools: directories in which accounting records wait for main. Main's database takes one record at a time
- * from each spool. So four records can be on their way to another data centre at once. All records of one session go to the
- * same spool and stay in their order.
+ * Main takes one record at a time from each spool, so 16 spools store up to 320 records a second over a round trip of 50 ms.
+ *
+ * Four spools share a directory, because release 2.2.0 delivers every file `detail*` there, and so a downgrade strands no record.
+ * A directory's first spool also delivers what 2.2.0 and `radius-replay` leave: `detail`, and `detail-` with a hash. Its pattern
+ * tells these files from the other spools' by their last character.
  */
-export const spoolNames = ['0', '1', '2', '3'] as const;
+export const SPOOLS: readonly Spool[] = SPOOL_DIRECTORIES.flatMap((directory, index) =>
+  [0, 1, 2, 3].map((place): Spool => {
+    const digit = (4 * index + place).toString(16);
+    if (place === 0) return { digit, file: `${directory}/detail`, pattern: `${directory}/detai*[l0-9a-f]` };
+    const file = `${directory}/detail-${digit}.records`;
+    return { digit, file, pattern: file };
+  }),
+);
 
 /** The directory beside the spools for records that the database refuses for their data. Each file is one record. */
 export const SET_ASIDE_DIRECTORY = 'set-aside';

@@ -1,8 +1,9 @@
+import { matchesGlob } from 'node:path';
 import { expect, test } from 'vitest';
 import { radiusLogin } from '@proxpanel/cluster/ports/own-server';
 import { renderConfiguration } from './render-configuration.ts';
 import { renderAccountingQueries } from './render-queries.ts';
-import type { RadiusSettings } from './radius-settings.ts';
+import { SPOOLS, type RadiusSettings } from './radius-settings.ts';
 
 const encryptionKey = '0f'.repeat(32);
 const settings: RadiusSettings = {
@@ -103,6 +104,28 @@ test('FreeRADIUS 3.2.7 does not learn anew every minute whether a router is a pr
 
 test('no SQL module has an open_query, which can deadlock FreeRADIUS', () => {
   for (const { name, text } of renderConfiguration(settings)) expect(text, name).not.toMatch(/^\s*open_query/m);
+});
+
+test('each file of a spool has one reader, also those of 2.2.0 and of radius-replay', () => {
+  const readersOf = (file: string) => SPOOLS.filter(({ pattern }) => matchesGlob(file, pattern));
+  expect(SPOOLS.map(({ digit }) => digit).join('')).toBe('0123456789abcdef');
+  for (const spool of SPOOLS) {
+    expect(readersOf(spool.file)).toEqual([spool]);
+    expect(readersOf(`${spool.file}.work`)).toEqual([]);
+  }
+  for (const file of ['0/detail', '3/detail', '0/detail-09af', '0/detail-fa90'])
+    expect(readersOf(file), file).toHaveLength(1);
+});
+
+test('2.2.0 delivers every spool after a downgrade', () => {
+  for (const { file } of SPOOLS) expect(matchesGlob(file, '[0-3]/detail*'), file).toBe(true);
+});
+
+test("the FreeRADIUS of three servers leave 27 of PostgreSQL's 100 connections to main's panel and others", () => {
+  const numberIn = (name: string, key: string) => Number(new RegExp(`\\b${key} = (\\d+)`).exec(fileOf({}, name))?.[1]);
+  const [threads, signIns] = [numberIn('radiusd.conf', 'max_servers'), numberIn('modules.conf', 'max')];
+  expect(signIns).toBeGreaterThan(threads);
+  expect(signIns + 3 * SPOOLS.length * numberIn('main-database.conf', 'max')).toBeLessThanOrEqual(73);
 });
 
 test('the spool keeps every attribute that the statements read', () => {

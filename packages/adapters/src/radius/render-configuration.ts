@@ -2,16 +2,18 @@
 // eslint-disable-next-line typescript/triple-slash-reference -- other packages find the ambient module only so
 /// <reference path="./conf-modules.d.ts" />
 import { Fault } from '@proxpanel/contracts/fault';
+import mainDatabase from './conf/main-database.conf';
 import modules from './conf/modules.conf';
 import monitoring from './conf/monitoring.conf';
 import policy from './conf/policy.conf';
 import radiusd from './conf/radiusd.conf';
 import servers from './conf/servers.conf';
+import syncSpool from './conf/sync-spool.pl';
 import { renderAccountingQueries } from './render-queries.ts';
 import { renderServiceFile } from './render-service-file.ts';
 import { renderRecordFormat, TEXT_ATTRIBUTES } from './render-record-format.ts';
 import { renderSignInQueries } from './render-sign-in-queries.ts';
-import { SET_ASIDE_DIRECTORY, spoolNames, type ConfigurationFile, type RadiusSettings } from './radius-settings.ts';
+import { SET_ASIDE_DIRECTORY, SPOOLS, type ConfigurationFile, type RadiusSettings } from './radius-settings.ts';
 
 /**
  * FreeRADIUS expands `$` and `%` in file names, by different rules in different places. So only plain paths are accepted.
@@ -36,10 +38,11 @@ ATTRIBUTE ProxPanel-Expired-At 3903 string
 ATTRIBUTE ProxPanel-Has-Functions 3904 string
 `;
 
-const LISTS: Readonly<Record<string, readonly string[]>> = {
-  spool: spoolNames,
-  text_attribute: TEXT_ATTRIBUTES,
-  logged_attribute: ['User-Name', 'NAS-Identifier', 'Calling-Station-Id'],
+/** Each item has its values by name. */
+const LISTS: Readonly<Record<string, readonly Readonly<Record<string, string>>[]>> = {
+  spool: SPOOLS.map(({ digit, file, pattern }) => ({ spool: digit, spool_file: file, spool_pattern: pattern })),
+  text_attribute: TEXT_ATTRIBUTES.map((name) => ({ text_attribute: name })),
+  logged_attribute: ['User-Name', 'NAS-Identifier', 'Calling-Station-Id'].map((name) => ({ logged_attribute: name })),
 };
 
 const HEADING = '# Written by `proxpanel-cluster radius`. Updates keep your edits: docs/radius-setup.md.\n';
@@ -58,6 +61,7 @@ export function renderConfiguration(settings: RadiusSettings): ConfigurationFile
   return [
     file('radiusd.conf', fill(radiusd, settings)),
     file('modules.conf', fill(modules, settings)),
+    file('main-database.conf', mainDatabase),
     file('queries.conf', renderAccountingQueries()),
     file('sign-in-queries.conf', renderSignInQueries()),
     file('record-format.conf', renderRecordFormat()),
@@ -69,6 +73,7 @@ export function renderConfiguration(settings: RadiusSettings): ConfigurationFile
       'DEFAULT\n\tReply-Message =* ANY,\n\tMessage-Authenticator =* ANY,\n\tProxy-State =* ANY,\n\tMS-CHAP-Error =* ANY\n',
     ),
     file('dictionary', DICTIONARY),
+    file('sync-spool.pl', syncSpool),
     { name: 'pg_service.conf', text: renderServiceFile(settings) },
   ];
 }
@@ -77,7 +82,7 @@ export function renderConfiguration(settings: RadiusSettings): ConfigurationFile
  * Fills in a template:
  * - `@name@` is replaced by the value with this name.
  * - The lines from `#if name` to `#end` stay only if this value is not null.
- * - The lines from `#each name` to `#end` are repeated for each item of this list.
+ * - The lines from `#each name` to `#end` are repeated for each item of this list, with that item's values.
  */
 function fill(template: string, settings: RadiusSettings): string {
   const values: Readonly<Record<string, string | null>> = {
@@ -96,7 +101,9 @@ function fill(template: string, settings: RadiusSettings): string {
       (values[name] ?? null) === null ? '' : lines,
     )
     .replaceAll(/^#each (\w+)\n([^]*?)^#end\n/gm, (_, name: string, lines: string) =>
-      (LISTS[name] ?? []).map((item) => lines.replaceAll(`@${name}@`, item)).join(''),
+      (LISTS[name] ?? [])
+        .map((item) => lines.replaceAll(/@(\w+)@/g, (word, key: string) => item[key] ?? word))
+        .join(''),
     )
     .replaceAll(/@(\w+)@/g, (_, name: string) => {
       const value = values[name] ?? null;

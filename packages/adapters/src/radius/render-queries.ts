@@ -146,7 +146,7 @@ function diagnosisOf(query: string): string[] {
 }
 
 /**
- * Returns the statements of the module `sql_main`. FreeRADIUS' own statements need all records in their order. But
+ * Returns the statements of the spools' SQL modules. FreeRADIUS' own statements need all records in their order. But
  * here records wait in spools on two servers, and may arrive late. With FreeRADIUS' statements, a late "interim"
  * record would lower newer counters, and a late "start" record would change when a finished session began. With these
  * statements a row contains the combined values of all its records. Their order does not matter, and a record may

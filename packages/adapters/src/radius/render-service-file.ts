@@ -54,8 +54,8 @@ export function renderServiceFile(settings: RadiusSettings): string {
       ...common,
       target_session_attrs: 'read-write',
       // A record leaves the spool after its COMMIT on main. With `durability=sync` the COMMIT also waits for a secondary, as
-      // for the panel's other rows.
-      options: '-c statement_timeout=20000',
+      // for the panel's other rows. FreeRADIUS never closes a connection that it does not use, and each server may have 16.
+      options: '-c statement_timeout=20000 -c idle_session_timeout=600000',
     }),
     ...section(STOCK_SERVICE, {
       ...hostsOf(members),

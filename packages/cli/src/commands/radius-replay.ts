@@ -4,7 +4,7 @@ import { readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises
 import { join } from 'node:path';
 import type { Terminal } from '../terminal.ts';
 import { Fault } from '@proxpanel/contracts/fault';
-import { SET_ASIDE_DIRECTORY, spoolNames } from '@proxpanel/adapters/radius/radius-settings';
+import { SET_ASIDE_DIRECTORY, SPOOL_DIRECTORIES } from '@proxpanel/adapters/radius/radius-settings';
 import { findAccount } from '@proxpanel/adapters/host/account-files';
 import { readRadiusInstallation } from '@proxpanel/adapters/radius/setup/installation';
 import { ACCOUNT_NAME } from '../radius-setup/generate.ts';
@@ -59,13 +59,13 @@ async function requeue(terminal: Terminal, spoolDirectory: string): Promise<numb
   }
   if (records.size === 0) return 0;
   const content = [...records.values()].join('');
-  // The reader takes any file whose name begins with "detail", so the file gets this name only when it is whole.
+  // The reader takes such a file at once, so the file gets its name only when it is whole.
   const draft = join(spoolDirectory, `replay-${String(process.pid)}`);
   try {
     await writeFile(draft, content, { encoding: 'latin1', mode: 0o600, flush: true });
     await rename(
       draft,
-      join(spoolDirectory, spoolNames[0], `detail-${createHash('sha256').update(content).digest('hex')}`),
+      join(spoolDirectory, SPOOL_DIRECTORIES[0], `detail-${createHash('sha256').update(content).digest('hex')}`),
     );
   } finally {
     await rm(draft, { force: true });

@@ -8,7 +8,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { withoutBrackets } from '@proxpanel/contracts/values/address';
 import {
   SET_ASIDE_DIRECTORY,
-  spoolNames,
+  SPOOL_DIRECTORIES,
   type ConfigurationFile,
   type DatabaseHost,
 } from '@proxpanel/adapters/radius/radius-settings';
@@ -51,7 +51,7 @@ export function generateFiles(
 }
 
 export async function openSpool(spool: string, owner: Account | null): Promise<void> {
-  for (const name of ['', ...spoolNames, SET_ASIDE_DIRECTORY, 'heard']) {
+  for (const name of ['', ...SPOOL_DIRECTORIES, SET_ASIDE_DIRECTORY, 'heard']) {
     await openConfigurationDirectory(join(spool, name), owner, SPOOL_MODE);
   }
 }

@@ -1,0 +1,118 @@
+/** The spools while main hangs, and in a power cut. */
+import { join } from 'node:path';
+import pg from 'pg';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { SPOOLS } from '@proxpanel/adapters/radius/radius-settings';
+import { run } from '@proxpanel/testbed/command';
+import { makePerishableDisk, type PowerLossDisk } from '@proxpanel/testbed/ha/perishable-disk';
+import { RadiusServer, startRadius } from '@proxpanel/testbed/radius-server';
+import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
+import { entryOf } from '@proxpanel/testbed/router/strict-router';
+import type { TestServer } from '@proxpanel/testbed/server';
+import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { findMissingRecords, LARGE_PROVIDER, RadiusTraffic } from '../support/radius-traffic.ts';
+
+const secret = 'a-long-secret';
+const subscriber = { username: 'anna', password: 'a-long-password' };
+
+let testbed: Testbed;
+let server: TestServer;
+let disk: PowerLossDisk;
+let radius: RadiusServer;
+
+beforeAll(async () => {
+  testbed = await createTestbed({ timers: 'long' });
+  disk = await makePerishableDisk(testbed.workspace, 'spool-disk', 64);
+  server = await testbed.addServer('main');
+  const panel = await server.panel().signIn();
+  await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
+  await panel.expectOk(panel.post('/api/subscribers', subscriber));
+  class RadiusOnDisk extends RadiusServer {
+    override readonly spoolDirectory = join(disk.directory, 'spool');
+  }
+  radius = await startRadius(server, RadiusOnDisk);
+});
+
+afterAll(() => testbed.dispose());
+
+const startTraffic = (signInsPerSecond = LARGE_PROVIDER.signInsPerSecond) =>
+  new RadiusTraffic({
+    entries: [entryOf(radius)],
+    secret,
+    ...subscriber,
+    rate: { ...LARGE_PROVIDER, signInsPerSecond },
+  });
+
+async function waitForRecords({ acknowledged }: RadiusTraffic, count: number) {
+  const wanted = acknowledged.length + count;
+  await waitFor(() => acknowledged.length >= wanted, { describe: `${String(count)} more records` });
+}
+
+async function lockTable(table: string) {
+  const client = new pg.Client({ connectionString: server.postgres.url('proxpanel', '127.0.0.1') });
+  await client.connect();
+  await client.query(`BEGIN; LOCK TABLE ${table}`);
+  return { [Symbol.asyncDispose]: () => client.end() };
+}
+
+async function countWaiting(statement: string) {
+  const query = "SELECT FROM pg_stat_activity WHERE starts_with(query, $1) AND wait_event_type = 'Lock'";
+  return (await server.postgres.query(query, [statement])).length;
+}
+
+async function findSyncPrograms() {
+  const { stdout } = await run(['pgrep', '--full', `sync-spool.pl ${radius.spoolDirectory}`]);
+  return stdout.split('\n').filter(Boolean).map(Number);
+}
+
+test('while all readers wait for main, 8 sign-ins have a thread and a connection each', async () => {
+  using stack = new DisposableStack();
+  const router = stack.adopt(new RadiusClient({ entries: [entryOf(radius)], secret }), (each) => each.close());
+  const signIn = async () =>
+    (await router.request('Access-Request', { 'User-Name': subscriber.username, 'User-Password': subscriber.password }))
+      ?.code;
+  await using traffic = startTraffic(0);
+  {
+    await using _accounting = await lockTable('radacct');
+    await expect.poll(() => countWaiting('INSERT INTO radacct')).toBe(SPOOLS.length);
+    await traffic.stop();
+    await using subscribers = await lockTable('subscribers');
+    const answers = Promise.all(Array.from({ length: 8 }, signIn));
+    await expect.poll(() => countWaiting('SELECT * FROM panel_sign_in_check')).toBe(8);
+    await subscribers[Symbol.asyncDispose]();
+    expect(await answers).toEqual(Array(8).fill('Access-Accept'));
+  }
+  await expect.poll(() => findMissingRecords(server, traffic)).toEqual([]);
+});
+
+test('a sync that hangs holds up no request, and one that has died is replaced', async () => {
+  await using traffic = startTraffic();
+  const [pid = NaN] = await waitFor(findSyncPrograms, { describe: 'one sync', until: (pids) => pids.length === 1 });
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await waitForRecords(traffic, 300);
+  } finally {
+    process.kill(pid, 'SIGKILL');
+  }
+  await waitFor(findSyncPrograms, { describe: 'a new sync', until: (pids) => pids.some((each) => each !== pid) });
+  await traffic.stop();
+  expect(traffic.failures).toEqual([]);
+});
+
+test('a power cut loses only the last records of a spool that waits for main', async () => {
+  await using traffic = startTraffic(0);
+  await waitForRecords(traffic, 1);
+  await server.postgres.stop();
+  await waitForRecords(traffic, 300);
+  const older = [...traffic.acknowledged];
+  // Three seconds, which allows for a busy disk. Linux itself would write the files after 30.
+  await waitForRecords(traffic, 300);
+  await disk.losePower();
+  await radius.kill();
+  await traffic.stop();
+  await disk.restore();
+  await server.postgres.start();
+  await radius.start();
+  await expect.poll(() => findMissingRecords(server, { acknowledged: older })).toEqual([]);
+});
