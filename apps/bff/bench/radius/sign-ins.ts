@@ -1,11 +1,10 @@
 /** Accepts and Rejects a second, against the configuration of the last release on the same database. */
-import { join } from 'node:path';
 import { report, say } from '@proxpanel/testbed/bench-report';
-import { RadiusServer, startRadius } from '@proxpanel/testbed/radius-server';
+import type { RadiusServer } from '@proxpanel/testbed/radius-server';
 import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
 import { entryOf } from '@proxpanel/testbed/router/strict-router';
-import { buildRelease, mainPathIn, releases } from '../../tests/compatibility/releases.ts';
 import { credentialsOf, SECRET, type Provider } from './provider.ts';
+import { startReleasedRadius } from './released-radius.ts';
 
 interface Load {
   readonly code: 'Access-Accept' | 'Access-Reject';
@@ -24,14 +23,7 @@ const LOADS: readonly Load[] = [
 
 export async function measureSignIns({ cluster, radiusOf, subscribers }: Provider): Promise<void> {
   const main = await cluster.main();
-  const build = mainPathIn(await buildRelease(releases.at(-1) ?? ''));
-  class ReleasedRadius extends RadiusServer {
-    override readonly directory = join(this.server.directory, 'released-raddb');
-    override readonly spoolDirectory = join(this.server.directory, 'released-spool');
-    override readonly logPath = join(this.server.directory, 'released-radius.log');
-    protected override buildPath = (): string => build;
-  }
-  const [present, released] = [radiusOf(main), await startRadius(main.server, ReleasedRadius)];
+  const [present, released] = [radiusOf(main), await startReleasedRadius(main.server)];
   for (const load of LOADS) {
     say(`sign-in: ${load.code}`);
     const [ours, theirs]: [number[], number[]] = [[], []];
@@ -52,7 +44,6 @@ export async function measureSignIns({ cluster, radiusOf, subscribers }: Provide
     });
   }
   await released.stop();
-  // The panel monitors the FreeRADIUS that was configured last.
   await present.configure();
 }
 
