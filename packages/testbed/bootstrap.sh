@@ -91,7 +91,8 @@ case $command in
     PROXPANEL_DOCKER=$(sh packaging/docker/build.sh node_modules/.package)
     PROXPANEL_RELEASE=$(sh packaging/debian/build-release.sh /var/cache/proxpanel-testbed/releases 2.0.0)
     PROXPANEL_RELEASE_2_1=$(sh packaging/debian/build-release.sh /var/cache/proxpanel-testbed/releases 2.1.0)
-    export PROXPANEL_PACKAGE PROXPANEL_DOCKER PROXPANEL_RELEASE PROXPANEL_RELEASE_2_1
+    PROXPANEL_RELEASE_2_2=$(sh packaging/debian/build-release.sh /var/cache/proxpanel-testbed/releases 2.2.0)
+    export PROXPANEL_PACKAGE PROXPANEL_DOCKER PROXPANEL_RELEASE PROXPANEL_RELEASE_2_1 PROXPANEL_RELEASE_2_2
     # The network of the process that has started this one.
     export PROXPANEL_OUTSIDE="/proc/$PPID/ns/net"
     # Browsers of other tests would notice each new network interface.

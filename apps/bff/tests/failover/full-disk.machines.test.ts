@@ -10,6 +10,7 @@ import {
   expectEveryRow,
   expectRadius,
   installProviderPair,
+  removeProviderPair,
   report,
   reportMessages,
   secondsSince,
@@ -60,8 +61,7 @@ afterEach(() => reportMessages(pair));
 
 afterAll(async () => {
   await selling.stop();
-  await workspace.dispose();
-  await pair.receiver.stop();
+  await removeProviderPair(workspace, pair);
 });
 
 test('with both disks full main keeps its role, people are told, and selling resumes when space is freed', async () => {

@@ -13,7 +13,14 @@ import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { addFirstCustomer, expectEveryRow, expectSale, report, whileSigningIn } from '../support/provider-pair.ts';
+import {
+  addFirstCustomer,
+  expectEveryRecord,
+  expectEveryRow,
+  expectSale,
+  report,
+  startTraffic,
+} from '../support/provider-pair.ts';
 
 const TEST_LIMIT_MS = 1_800_000;
 /** Without `set -e`, like the shell into which an admin pastes a block. */
@@ -107,27 +114,24 @@ async function waitUntilHealthy(): Promise<void> {
   }
 }
 
-/** Runs `work` while a client writes and a router signs in. Afterwards both servers must have every row and every session. */
+/** Runs `work` while a client writes and a router signs in. Afterwards both servers must have every row and every record. */
 async function inUse(name: string, work: () => Promise<void>): Promise<void> {
   const members = [main, secondary];
   const writer = startWriter(workspace, members, name);
-  const sessions = await whileSigningIn(members, async () => {
-    await whileWriting([writer], async () => {
-      await work();
-      await writer.waitForAcks(20);
-    });
+  await using traffic = startTraffic(members);
+  await whileWriting([writer], async () => {
+    await work();
+    await writer.waitForAcks(20);
   });
+  await traffic.stop();
+  expect(traffic.failures).toEqual([]);
   const heard = writer.acks.map(({ heardMs }) => heardMs);
   const longestMs = heard.reduce((longest, ms, index) => Math.max(longest, ms - (heard[index - 1] ?? ms)), 0);
   report(
-    `${name}: longest write gap ${longestMs.toFixed(0)} ms, ${String(heard.length)} rows, ${String(sessions.length)} logins`,
+    `${name}: longest write gap ${longestMs.toFixed(0)} ms, ${String(heard.length)} rows, ${String(traffic.accepted)} logins`,
   );
   await expectEveryRow(members, writer);
-  const countMissing = async (): Promise<number> => {
-    const stored = new Set((await sql(secondary, 'SELECT acctsessionid FROM radacct')).split('\n'));
-    return sessions.filter((session) => !stored.has(session)).length;
-  };
-  await expect.poll(countMissing, { timeout: 180_000, interval: 1_000 }).toBe(0);
+  await expectEveryRecord([secondary, main], traffic);
 }
 
 async function upgradeSecondary(): Promise<void> {

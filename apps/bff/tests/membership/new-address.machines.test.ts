@@ -9,9 +9,11 @@ import { readStatus, waitForIdleMain, waitForStatus } from '../support/panel-sta
 import {
   bash,
   boot,
+  expectEveryRecord,
   expectEveryRow,
   expectRadius,
   installProviderPair,
+  removeProviderPair,
   report,
   reportMessages,
   secondsSince,
@@ -37,10 +39,7 @@ beforeEach(async () => {
 
 afterEach(() => reportMessages(pair));
 
-afterAll(async () => {
-  await workspace.dispose();
-  await pair.receiver.stop();
-});
+afterAll(() => removeProviderPair(workspace, pair));
 
 /** The writer learns the new address at once, so main gets rows that a takeover would lose. */
 async function moveMain(): Promise<void> {
@@ -65,6 +64,7 @@ async function expectRepair(afterCommand?: () => Promise<void>): Promise<void> {
     `protected ${secondsSince(atMs)} after the command; write gap ${findWriteGap(pair.writer.acks, atMs).gapMs.toFixed(0)} ms`,
   );
   await expectEveryRow(pair.members, pair.writer);
+  await expectEveryRecord([main, spare], pair.traffic);
   const files =
     '/etc/proxpanel/panel.env /etc/freeradius/proxpanel /etc/postgresql/17/main/pg_hba.conf /etc/redis/redis.conf';
   for (const member of pair.members) {

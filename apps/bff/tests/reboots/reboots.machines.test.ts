@@ -17,6 +17,7 @@ import {
   gapSince,
   installProviderPair,
   messagesOf,
+  removeProviderPair,
   report,
   reportMessages,
   secondsSince,
@@ -48,10 +49,7 @@ beforeEach(async () => {
 
 afterEach(() => reportMessages(pair));
 
-afterAll(async () => {
-  await workspace.dispose();
-  await pair.receiver.stop();
-});
+afterAll(() => removeProviderPair(workspace, pair));
 
 async function expectWholePair(): Promise<void> {
   [main, spare] = await expectWhole(pair);

@@ -14,7 +14,13 @@ import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { addFirstCustomer, expectSale } from '../support/provider-pair.ts';
+import {
+  addFirstCustomer,
+  expectEveryRecord,
+  expectRadiusStopped,
+  expectSale,
+  startTraffic,
+} from '../support/provider-pair.ts';
 import { ACKNOWLEDGING, waitUntilProtected } from '../support/protection.ts';
 import { readStatusOn } from '../support/panel-status.ts';
 
@@ -104,6 +110,7 @@ test('safety.md#planned-restart: a stop extends the lease, and the start restore
 
 test('a reboot of main hands over its role and its lease', async () => {
   const [main, secondary] = await waitUntilProtected(pair, ACKNOWLEDGING);
+  await using traffic = startTraffic(pair);
   const writer = startWriter(workspace, pair);
   const atMs = await whileWriting([writer], async () => {
     await main.machine.reboot();
@@ -113,6 +120,8 @@ test('a reboot of main hands over its role and its lease', async () => {
   expect((await readStatusOn(secondary.machine)).failover).toMatchObject({ last_failover: null });
   expect(findLostRows(writer.acks, await readWrittenIds(secondary.machine))).toEqual([]);
   await expectSale(secondary, pair);
+  await expectEveryRecord([secondary, main], traffic);
+  await expectRadiusStopped(main);
 });
 
 test('safety.md#arbiter-login: slow logins do not pile up when all three reboot', async () => {

@@ -13,6 +13,7 @@ import {
   gapSince,
   installProviderPair,
   messagesOf,
+  removeProviderPair,
   report,
   reportMessages,
   secondsSince,
@@ -42,10 +43,7 @@ function usePair(kind: PairKind): void {
     await pair.writer.waitForAcks(100);
   });
   afterEach(() => reportMessages(pair));
-  afterAll(async () => {
-    await workspace.dispose();
-    await pair.receiver.stop();
-  });
+  afterAll(() => removeProviderPair(workspace, pair));
 }
 
 async function expectClickedSwitchover(label: string): Promise<void> {

@@ -1,6 +1,5 @@
 /** Two booted machines with the package as installed, at the default timers and without an arbiter, used as a provider does. */
 import { randomUUID } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { findLostRows, findWriteGap } from '@proxpanel/testbed/ha/evaluate';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
@@ -14,14 +13,17 @@ import {
 import type { Writers } from '@proxpanel/testbed/ha/writers';
 import { openHostNetwork, type Host } from '@proxpanel/testbed/hosts';
 import { startHttpReceiver, type HttpReceiver } from '@proxpanel/testbed/receivers';
-import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
+import { RadiusClient, type RadiusEntry } from '@proxpanel/testbed/router/radius-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import type { Workspace } from '@proxpanel/testbed/workspace';
 import { readStatus } from './panel-status.ts';
 import { waitUntilProtected } from './protection.ts';
+import { RadiusTraffic, SMALL_PROVIDER, STORED_MARKS, type TrafficRate } from './radius-traffic.ts';
 
 const SECRET = 'a-secret-of-the-router';
 const SUBSCRIBER = { username: 'anna', password: 'anna-password', service_id: 1 };
+/** FreeRADIUS may first have to notice that a server is gone. */
+const RADIUS_STOP_SECONDS = 15;
 /** Shows where a record waits, where it should go, and why it does not. */
 const SHOW_ACCOUNTING = `set +e; find /var/spool/proxpanel-radius/[0-3] -type f -ls; grep ^host= /etc/freeradius/proxpanel/pg_service.conf
   tail -n 40 /var/log/freeradius/radius.log; journalctl -n 40 -u freeradius -u proxpanel`;
@@ -31,6 +33,7 @@ export interface ProviderPair {
   /** The members' gateway, and so their witness. */
   readonly gateway: Host;
   readonly writer: Writers;
+  readonly traffic: RadiusTraffic;
   /** Gets the messages for people. */
   readonly receiver: HttpReceiver;
 }
@@ -42,7 +45,26 @@ export async function addFirstCustomer({ panel }: Member, routerAddress: string)
   await panel.expectOk(panel.post('/api/subscribers', SUBSCRIBER));
 }
 
-export async function installProviderPair(workspace: Workspace, kind: PairKind = {}): Promise<ProviderPair> {
+/** It follows the machine to a new address. */
+const entryOf = ({ machine: { host } }: Member): RadiusEntry => ({
+  get address(): string {
+    return host.address;
+  },
+  port: 1812,
+  accountingPort: 1813,
+});
+
+/** Starts the sign-ins and accounting of the first customer. */
+export function startTraffic(members: readonly Member[], rate: TrafficRate = SMALL_PROVIDER): RadiusTraffic {
+  const { username, password } = SUBSCRIBER;
+  return new RadiusTraffic({ entries: members.map(entryOf), secret: SECRET, username, password, rate });
+}
+
+/** End it with `removeProviderPair`. */
+export async function installProviderPair(
+  workspace: Workspace,
+  { rate, ...kind }: PairKind & { readonly rate?: TrafficRate } = {},
+): Promise<ProviderPair> {
   const network = await openHostNetwork(workspace);
   const gateway = await network.addHost('gateway');
   const members = await installPair(workspace, network, { ...kind, hasRadius: true });
@@ -56,7 +78,12 @@ export async function installProviderPair(workspace: Workspace, kind: PairKind =
     describe: 'the secondary to know the channel',
     intervalMs: 500,
   });
-  return { members, gateway, receiver, writer: startWriter(workspace, members) };
+  return { members, gateway, receiver, writer: startWriter(workspace, members), traffic: startTraffic(members, rate) };
+}
+
+export async function removeProviderPair(workspace: Workspace, { traffic, receiver }: ProviderPair): Promise<void> {
+  await Promise.all([traffic.stop(), workspace.dispose()]);
+  await receiver.stop();
 }
 
 export async function bash({ machine }: Member, script: string): Promise<string> {
@@ -101,8 +128,35 @@ export async function expectEveryRow(members: readonly Member[], writer: Writers
   }
 }
 
-const routerOf = ({ machine }: Member): RadiusClient =>
-  new RadiusClient({ entries: [{ address: machine.host.address, port: 1812, accountingPort: 1813 }], secret: SECRET });
+/** Expects that the first member has, or gets, every accounting record that any member has acknowledged. */
+export async function expectEveryRecord(
+  members: readonly [Member, ...Member[]],
+  { acknowledged }: RadiusTraffic,
+): Promise<void> {
+  const marks = new Set(acknowledged);
+  const findMissing = async (): Promise<string[]> => {
+    const stored = await bash(members[0], `runuser -u postgres -- psql -XAt proxpanel -c '${STORED_MARKS}'`);
+    return [...marks.difference(new Set(stored.split('\n')))];
+  };
+  try {
+    await expect.poll(findMissing, { timeout: 180_000, interval: 2_000 }).toEqual([]);
+  } catch (error) {
+    for (const member of members) report(await bash(member, SHOW_ACCOUNTING));
+    throw error;
+  }
+}
+
+/** Expects that FreeRADIUS has stopped within seconds at the member's last shutdown. Returns the seconds. */
+export async function expectRadiusStopped(member: Member): Promise<number> {
+  const journal = await bash(member, 'journalctl --boot -1 --output short-unix _PID=1 UNIT=freeradius.service');
+  const timeOf = (word: string): number =>
+    Number.parseFloat(journal.split('\n').findLast((line) => line.includes(`${word} freeradius.service`)) ?? '');
+  const seconds = timeOf('Stopped') - timeOf('Stopping');
+  expect(seconds, journal).toBeLessThan(RADIUS_STOP_SECONDS);
+  return seconds;
+}
+
+const routerOf = (member: Member): RadiusClient => new RadiusClient({ entries: [entryOf(member)], secret: SECRET });
 
 /** Expects that `seller` makes a sale through the API, and that each of `answering` signs the new customer in. */
 export async function expectSale({ panel }: Member, answering: readonly Member[]): Promise<void> {
@@ -151,13 +205,14 @@ export async function waitForWrite({ writer }: ProviderPair, { machine }: Member
 export const gapSince = ({ writer }: ProviderPair, atMs: number): string =>
   `write gap ${findWriteGap(writer.acks, atMs).gapMs.toFixed(0)} ms`;
 
-/** Expects protection, every row, a sale and RADIUS. Returns main, then the secondary. */
+/** Expects protection, every row and record, a sale and RADIUS. Returns main, then the secondary. */
 export async function expectWhole(pair: ProviderPair): Promise<[Member, Member]> {
   const [main, spare] = await waitUntilProtected(pair.members);
   await waitForWrite(pair, main);
   await expectEveryRow(pair.members, pair.writer);
   await expectSale(main, pair.members);
   await Promise.all(pair.members.map(expectRadius));
+  await expectEveryRecord([main, spare], pair.traffic);
   return [main, spare];
 }
 
@@ -189,41 +244,13 @@ export async function expectHandOver(pair: ProviderPair, command: string, label 
   // Names the unit that has made a shutdown slow.
   const late = await bash(main, "journalctl --boot -1 --output cat _PID=1 | grep 'timed out' || true");
   if (late !== '') report(late);
+  await expectRadiusStopped(main);
   const [newMain] = await expectWhole(pair);
   report(`${label}: ${gapSince(pair, atMs)}, off after ${off}, protected after ${secondsSince(atMs)}`);
   expect(newMain.machine.host.name).toBe(successor.machine.host.name);
   await waitForMessage(pair, 'Protected again');
   expect(messagesOf(pair)).toHaveLength(2);
   expect(messagesOf(pair).join('\n')).not.toMatch(/critical/i);
-}
-
-/**
- * Runs `work` while a router that knows both members signs the subscriber in and reports a session, beginning with each member in
- * turn. Expects that each request is answered. Returns the sessions.
- */
-export async function whileSigningIn(members: readonly Member[], work: () => Promise<void>): Promise<string[]> {
-  const entries = members.map(({ machine }) => ({ address: machine.host.address, port: 1812, accountingPort: 1813 }));
-  const user = { 'User-Name': SUBSCRIBER.username };
-  const sessions: string[] = [];
-  const failures: string[] = [];
-  const end = new AbortController();
-  const route = async (order: typeof entries): Promise<void> => {
-    const router = new RadiusClient({ entries: order, secret: SECRET });
-    while (!end.signal.aborted) {
-      const session = randomUUID();
-      const stop = { ...user, 'Acct-Status-Type': 'Stop', 'Acct-Session-Id': session, 'Acct-Session-Time': 1 };
-      const login = await router.request('Access-Request', { ...user, 'User-Password': SUBSCRIBER.password });
-      if (login?.code !== 'Access-Accept')
-        failures.push(`${new Date().toISOString()} login: ${login?.code ?? 'no answer'}`);
-      if (await router.request('Accounting-Request', stop)) sessions.push(session);
-      else failures.push(`${new Date().toISOString()} accounting: no answer`);
-      await delay(500);
-    }
-    router.close();
-  };
-  await Promise.all([work().finally(() => end.abort()), route(entries), route(entries.toReversed())]);
-  expect(failures).toEqual([]);
-  return sessions;
 }
 
 /** Prints the messages of the test that has ended, and forgets them. */
