@@ -7,13 +7,14 @@ import { delayLink } from '@proxpanel/testbed/ha/delay-link';
 import { RadiusServer, startRadius } from '@proxpanel/testbed/radius-server';
 import { RadiusClient } from '@proxpanel/testbed/router/radius-client';
 import { entryOf } from '@proxpanel/testbed/router/strict-router';
+import { waitFor } from '@proxpanel/testbed/wait-for';
 import { credentialsOf, drain, LONG, SECRET, type Provider } from './provider.ts';
 import { startReleasedRadius } from './released-radius.ts';
 import { pairOf } from './role-changes.ts';
 
 const RECORDS = 12_000;
 const AT_ONCE = 32;
-const FAST_ROUNDS = 5;
+const FAST_ROUNDS = 4;
 const SLOW_LINK_MS = 50;
 const SLOW_LINK_GOAL = 250;
 
@@ -80,11 +81,42 @@ export async function measureSlowAccounting(provider: Provider): Promise<void> {
   await present.configure();
 }
 
-/** Sends a Start, two interim updates and a Stop for each session. Returns the records a second. */
+/**
+ * Sends a Start, two interim updates and a Stop for each session, faster than main can take them. Returns the records a second that
+ * main stores while all spools have a backlog: at the start the readers connect, and at the end only the fullest spools still work.
+ */
 async function runRound({ cluster, subscribers }: Provider, radius: RadiusServer): Promise<number> {
+  const { postgres } = (await cluster.main()).server;
+  const name = randomUUID();
+  const [last] = await postgres.query<{ id: string }>('SELECT coalesce(max(radacctid), 0) AS id FROM radacct');
+  // A record's session time is its number within the session.
+  const countStored = async (): Promise<number> => {
+    const query = 'SELECT sum(acctsessiontime + 1)::int AS records FROM radacct WHERE radacctid > $1';
+    return (await postgres.query<{ records: number | null }>(query, [last?.id], LONG))[0]?.records ?? 0;
+  };
+  const waitForShare = async (share: number): Promise<{ records: number; atMs: number }> => ({
+    records: await waitFor(countStored, {
+      describe: 'main to store the records',
+      until: (records) => records >= share * RECORDS,
+      intervalMs: 250,
+      deadlineMs: LONG.timeoutMs,
+    }),
+    atMs: performance.now(),
+  });
+  const measure = async (): Promise<number> => {
+    const [from, to] = [await waitForShare(0.1), await waitForShare(0.8)];
+    return (to.records - from.records) / ((to.atMs - from.atMs) / 1_000);
+  };
+  const [rate] = await Promise.all([measure(), sendRecords(radius, name, subscribers)]);
+  await drain([radius]);
+  const stored = await countStored();
+  if (stored !== RECORDS) throw new Error(`Main has ${String(stored)} of ${String(RECORDS)} records.`);
+  return rate;
+}
+
+async function sendRecords(radius: RadiusServer, name: string, subscribers: number): Promise<void> {
   const types = ['Start', 'Interim-Update', 'Interim-Update', 'Stop'];
   const sessions = RECORDS / types.length;
-  const name = randomUUID();
   using stack = new DisposableStack();
   const router = stack.adopt(new RadiusClient({ entries: [entryOf(radius)], secret: SECRET }), (each) => each.close());
   const numbers = Array.from({ length: RECORDS }).keys();
@@ -103,13 +135,5 @@ async function runRound({ cluster, subscribers }: Provider, radius: RadiusServer
       if (reply === null) throw new Error('A record was not acknowledged.');
     }
   };
-  const beganMs = performance.now();
   await Promise.all(Array.from({ length: AT_ONCE }, sendAll));
-  await drain([radius]);
-  const seconds = (performance.now() - beganMs) / 1_000;
-  const { server } = await cluster.main();
-  const stopped = 'SELECT FROM radacct WHERE starts_with(acctsessionid, $1) AND acctoutputoctets = 3000000';
-  const { length } = await server.postgres.query(stopped, [name], LONG);
-  if (length !== sessions) throw new Error(`Main has ${String(length)} of ${String(sessions)} sessions.`);
-  return RECORDS / seconds;
 }
