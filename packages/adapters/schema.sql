@@ -1,4 +1,4 @@
--- The panel's database after the migration 0034_sign_in_functions, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0034_radius_functions, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -1885,40 +1885,31 @@ AS $function$
     RETURN sealed || hmac(sealed, panel_key('authenticate'), 'sha256');
   END $function$;
 
-CREATE FUNCTION panel_sign_in_check(text)
+CREATE FUNCTION panel_sign_in(text)
  RETURNS TABLE(item_id integer, item_owner text, item_attribute text, item_value text, item_op text)
  LANGUAGE plpgsql
  STABLE
  SET plan_cache_mode TO 'force_generic_plan'
  SET jit TO 'off'
 AS $function$
-  BEGIN RETURN QUERY 
-  SELECT 0, '', (
+   BEGIN RETURN QUERY 
+  SELECT 0, '', attribute::text, value::text, ':=' FROM (
+    SELECT 
   CASE WHEN attribute <> 'Expiration' THEN attribute
-       WHEN value::bigint <= extract(epoch FROM now()) THEN 'ProxPanel-Expired-At' ELSE attribute END)::text, value::text, op::text FROM radcheck WHERE username = $1
-  UNION ALL SELECT 0, '', 'ProxPanel-May-Reject', '1', ':=' WHERE 
+       WHEN value::bigint <= extract(epoch FROM now()) THEN 'ProxPanel-Expired-At' ELSE attribute END AS attribute, value FROM radcheck WHERE username = $1
+    UNION ALL
+    SELECT 'ProxPanel-May-Reject', '1' WHERE 
   CASE WHEN pg_is_in_recovery()
        THEN pg_last_wal_receive_lsn() = pg_last_wal_replay_lsn() AND EXISTS (SELECT FROM pg_stat_wal_receiver)
-       ELSE current_setting('transaction_read_only') = 'off' END;
-  END $function$;
-
-CREATE FUNCTION panel_sign_in_reply(text)
- RETURNS TABLE(item_id integer, item_owner text, item_attribute text, item_value text, item_op text)
- LANGUAGE plpgsql
- STABLE
- SET plan_cache_mode TO 'force_generic_plan'
- SET jit TO 'off'
-AS $function$
-  BEGIN RETURN QUERY 
-  SELECT 0, '', (attribute)::text, value::text, op::text FROM (
-    SELECT DISTINCT ON (attribute) * FROM (
-      SELECT 0 AS rank, id, attribute, value, op FROM radreply WHERE username = $1
-      UNION ALL
-      SELECT 1, id, attribute, value, op FROM radgroupreply
-       WHERE groupname = (SELECT groupname FROM radusergroup WHERE username = $1)) AS offered
-     ORDER BY attribute, rank) AS chosen
-   ORDER BY rank, id;
-  END $function$;
+       ELSE current_setting('transaction_read_only') = 'off' END
+    UNION ALL (
+      SELECT DISTINCT ON (attribute) attribute, value FROM (
+        SELECT 0 AS rank, attribute, value FROM radreply WHERE username = $1
+        UNION ALL
+        SELECT 1, attribute, value FROM radgroupreply
+         WHERE groupname = (SELECT groupname FROM radusergroup WHERE username = $1)) AS offered
+       ORDER BY attribute, rank)) AS items;
+   END $function$;
 
 CREATE FUNCTION panel_slow_rate(subscriber integer)
  RETURNS text
@@ -1936,6 +1927,13 @@ AS $function$
      ORDER BY id LIMIT 1) AS rule ON true
              WHERE subscriber_id = subscriber AND is_slowed);
   END $function$;
+
+CREATE FUNCTION panel_store_record(inet, text, text, text, inet, text, text, timestamp with time zone, timestamp with time zone, timestamp with time zone, bigint, text, text, text, bigint, bigint, text, text, text, text, text, inet, inet, inet, text, inet, text)
+ RETURNS void
+ LANGUAGE plpgsql
+AS $function$
+   BEGIN INSERT INTO radacct (source_address, acctsessionid, acctuniqueid, username, nasipaddress, nasportid, nasporttype, acctstarttime, acctupdatetime, acctstoptime, acctsessiontime, acctauthentic, connectinfo_start, connectinfo_stop, acctinputoctets, acctoutputoctets, calledstationid, callingstationid, acctterminatecause, servicetype, framedprotocol, framedipaddress, framedipv6address, framedipv6prefix, framedinterfaceid, delegatedipv6prefix, class) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18, $19, $20, $21, $22, $23, $24, $25, $26, $27) ON CONFLICT (acctuniqueid) DO UPDATE SET acctstarttime = least(radacct.acctstarttime, excluded.acctstarttime), acctupdatetime = greatest(radacct.acctupdatetime, excluded.acctupdatetime), acctstoptime = coalesce(radacct.acctstoptime, excluded.acctstoptime), acctsessiontime = greatest(radacct.acctsessiontime, excluded.acctsessiontime), acctinputoctets = CASE WHEN excluded.acctsessiontime > radacct.acctsessiontime THEN excluded.acctinputoctets ELSE greatest(radacct.acctinputoctets, excluded.acctinputoctets) END, acctoutputoctets = CASE WHEN excluded.acctsessiontime > radacct.acctsessiontime THEN excluded.acctoutputoctets ELSE greatest(radacct.acctoutputoctets, excluded.acctoutputoctets) END, acctterminatecause = coalesce(radacct.acctterminatecause, excluded.acctterminatecause), connectinfo_start = coalesce(radacct.connectinfo_start, excluded.connectinfo_start), connectinfo_stop = coalesce(radacct.connectinfo_stop, excluded.connectinfo_stop), framedipaddress = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.framedipaddress, radacct.framedipaddress) ELSE coalesce(radacct.framedipaddress, excluded.framedipaddress) END, framedipv6address = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.framedipv6address, radacct.framedipv6address) ELSE coalesce(radacct.framedipv6address, excluded.framedipv6address) END, framedipv6prefix = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.framedipv6prefix, radacct.framedipv6prefix) ELSE coalesce(radacct.framedipv6prefix, excluded.framedipv6prefix) END, framedinterfaceid = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.framedinterfaceid, radacct.framedinterfaceid) ELSE coalesce(radacct.framedinterfaceid, excluded.framedinterfaceid) END, delegatedipv6prefix = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.delegatedipv6prefix, radacct.delegatedipv6prefix) ELSE coalesce(radacct.delegatedipv6prefix, excluded.delegatedipv6prefix) END, source_address = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.source_address, radacct.source_address) ELSE coalesce(radacct.source_address, excluded.source_address) END;
+   END $function$;
 
 CREATE FUNCTION panel_subscriber_of(given radacct)
  RETURNS integer

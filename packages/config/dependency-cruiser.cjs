@@ -164,7 +164,7 @@ const adapterRules = [
   importsOnly(
     'radius-makes-texts',
     RADIUS_TEXTS,
-    [RADIUS_TEXTS, `${ADAPTERS}postgres/migrations/sign-in-functions`, CONTRACTS],
+    [RADIUS_TEXTS, `${ADAPTERS}postgres/migrations/radius-functions`, CONTRACTS],
     'It gets all values from its caller. So the same values always make the same configuration, and a test needs no server.',
   ),
   importsOnly(

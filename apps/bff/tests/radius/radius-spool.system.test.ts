@@ -75,11 +75,11 @@ test('while all readers wait for main, 8 sign-ins have a thread and a connection
   await using traffic = startTraffic(0);
   {
     await using _accounting = await lockTable('radacct');
-    await expect.poll(() => countWaiting('INSERT INTO radacct')).toBe(SPOOLS.length);
+    await expect.poll(() => countWaiting('SELECT panel_store_record')).toBe(SPOOLS.length);
     await traffic.stop();
     await using subscribers = await lockTable('subscribers');
     const answers = Promise.all(Array.from({ length: 8 }, signIn));
-    await expect.poll(() => countWaiting('SELECT * FROM panel_sign_in_check')).toBe(8);
+    await expect.poll(() => countWaiting('SELECT * FROM panel_sign_in')).toBe(8);
     await subscribers[Symbol.asyncDispose]();
     expect(await answers).toEqual(Array(8).fill('Access-Accept'));
   }

@@ -35,7 +35,7 @@ const DICTIONARY = `ATTRIBUTE ProxPanel-May-Reject 3900 integer
 ATTRIBUTE ProxPanel-Queries 3901 string
 ATTRIBUTE ProxPanel-Reject-Reason 3902 string
 ATTRIBUTE ProxPanel-Expired-At 3903 string
-ATTRIBUTE ProxPanel-Has-Functions 3904 string
+ATTRIBUTE ProxPanel-Has-Function 3904 string
 `;
 
 /** Each item has its values by name. */

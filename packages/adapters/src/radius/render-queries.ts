@@ -1,4 +1,5 @@
 /** The SQL statements that write the routers' accounting records into `radacct`. */
+import { RECORD_COLUMNS, recordQuery } from '../postgres/migrations/radius-functions.ts';
 import type { TEXT_ATTRIBUTES } from './render-record-format.ts';
 
 type TextAttribute = (typeof TEXT_ATTRIBUTES)[number];
@@ -21,7 +22,7 @@ const SOURCE = address('FreeRADIUS-Client-Shortname');
 type Kind = 'start' | 'interim-update' | 'stop';
 
 /** Returns for each column its SQL value for one accounting record. */
-function columnsOf(kind: Kind): Record<string, string> {
+function columnsOf(kind: Kind): Record<(typeof RECORD_COLUMNS)[number], string> {
   return {
     source_address: SOURCE,
     acctsessionid: routerText('Acct-Session-Id'),
@@ -53,50 +54,9 @@ function columnsOf(kind: Kind): Record<string, string> {
   };
 }
 
-/**
- * For each column: how the value of a new record is combined with the value in the existing row. The result does not
- * depend on the order of the records, and does not change when a record arrives twice.
- */
-const merging: Readonly<Record<string, 'least' | 'greatest' | 'counter' | 'first' | 'newest'>> = {
-  acctstarttime: 'least',
-  acctupdatetime: 'greatest',
-  acctstoptime: 'first',
-  acctsessiontime: 'greatest',
-  acctinputoctets: 'counter',
-  acctoutputoctets: 'counter',
-  acctterminatecause: 'first',
-  connectinfo_start: 'first',
-  connectinfo_stop: 'first',
-  framedipaddress: 'newest',
-  framedipv6address: 'newest',
-  framedipv6prefix: 'newest',
-  framedinterfaceid: 'newest',
-  delegatedipv6prefix: 'newest',
-  source_address: 'newest',
-};
-
-function merged(column: string): string {
-  switch (merging[column]) {
-    case 'least':
-    case 'greatest':
-      // Both functions ignore null.
-      return `${column} = ${merging[column]}(radacct.${column}, excluded.${column})`;
-    case 'counter':
-      // A newer record with a lower counter: the router has begun again at 0. The database then adds up both parts.
-      return `${column} = CASE WHEN excluded.acctsessiontime > radacct.acctsessiontime THEN excluded.${column} ELSE greatest(radacct.${column}, excluded.${column}) END`;
-    case 'newest':
-      return `${column} = CASE WHEN excluded.acctupdatetime >= radacct.acctupdatetime THEN coalesce(excluded.${column}, radacct.${column}) ELSE coalesce(radacct.${column}, excluded.${column}) END`;
-    default:
-      return `${column} = coalesce(radacct.${column}, excluded.${column})`;
-  }
-}
-
-function recordQuery(kind: Kind): string {
+function valuesOf(kind: Kind): string[] {
   const columns = columnsOf(kind);
-  return [
-    `INSERT INTO radacct (${Object.keys(columns).join(', ')}) VALUES (${Object.values(columns).join(', ')})`,
-    `ON CONFLICT (acctuniqueid) DO UPDATE SET ${Object.keys(merging).map(merged).join(', ')}`,
-  ].join(' ');
+  return RECORD_COLUMNS.map((column) => columns[column]);
 }
 
 const entryOf = (source: string): string =>
@@ -145,31 +105,28 @@ function diagnosisOf(query: string): string[] {
   ];
 }
 
-/**
- * Returns the statements of the spools' SQL modules. FreeRADIUS' own statements need all records in their order. But
- * here records wait in spools on two servers, and may arrive late. With FreeRADIUS' statements, a late "interim"
- * record would lower newer counters, and a late "start" record would change when a finished session began. With these
- * statements a row contains the combined values of all its records. Their order does not matter, and a record may
- * arrive twice.
- */
+/** Returns the statements of the spools' SQL modules. `ProxPanel-Queries` chooses a section. */
 export function renderAccountingQueries(): string {
-  const queries = Object.entries({
-    start: recordQuery('start'),
-    'interim-update': recordQuery('interim-update'),
-    stop: recordQuery('stop'),
-    'accounting-on': routerQuery,
-    'accounting-off': routerQuery,
-  });
-  const section = (name: string, texts: readonly string[]): string =>
-    `\t\t${name} {\n${texts.map((query) => `\t\t\tquery = "${query}"\n`).join('')}\t\t}`;
+  const section = (name: string, store: (values: string[]) => string, wrap = (query: string) => [query]): string => {
+    const queries = Object.entries({
+      start: store(valuesOf('start')),
+      'interim-update': store(valuesOf('interim-update')),
+      stop: store(valuesOf('stop')),
+      'accounting-on': routerQuery,
+      'accounting-off': routerQuery,
+    });
+    const lines = queries.flatMap(([type, query]) => [
+      `\t\t${type} {`,
+      ...wrap(query).map((each) => `\t\t\tquery = "${each}"`),
+      '\t\t}',
+    ]);
+    return [`\t${name} {`, ...lines, '\t}'].join('\n');
+  };
   return `accounting {
-	reference = "%{tolower:%{%{control:ProxPanel-Queries}:-store}.%{Acct-Status-Type}.query}"
-	store {
-${queries.map(([name, query]) => section(name, [query])).join('\n')}
-	}
-	diagnose {
-${queries.map(([name, query]) => section(name, diagnosisOf(query))).join('\n')}
-	}
+	reference = "%{tolower:%{control:ProxPanel-Queries}.%{Acct-Status-Type}.query}"
+${section('store', (values) => `SELECT panel_store_record(${values.join(', ')})`)}
+${section('store_without_function', recordQuery)}
+${section('diagnose', recordQuery, diagnosisOf)}
 }
 `;
 }

@@ -1,15 +1,11 @@
-/** The SQL statements of a sign-in. */
-import { checkQuery, replyQuery } from '../postgres/migrations/sign-in-functions.ts';
+/** The SQL statement of a sign-in. */
+import { signInQuery } from '../postgres/migrations/radius-functions.ts';
 
 const USERNAME = `'%{SQL-User-Name}'`;
 
-const oneLine = (query: string): string => query.replaceAll(/\s+/g, ' ').trim();
-
-/** Returns settings of the module `sql`. The module `sql_without_functions` refers to the last two. */
+/** Returns settings of the module `sql`. The module `sql_without_function` refers to the second. */
 export function renderSignInQueries(): string {
-  return `authorize_check_query = "SELECT * FROM panel_sign_in_check(${USERNAME})"
-authorize_reply_query = "SELECT * FROM panel_sign_in_reply(${USERNAME})"
-plain_check_query = "${oneLine(checkQuery(USERNAME))}"
-plain_reply_query = "${oneLine(replyQuery(USERNAME))}"
+  return `authorize_check_query = "SELECT * FROM panel_sign_in(${USERNAME})"
+query_without_function = "${signInQuery(USERNAME).replaceAll(/\s+/g, ' ').trim()}"
 `;
 }

@@ -42,7 +42,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0031_note_index': '3067da22dba16658b0ae988f049dbabe9b5e7548048a4737b1bcad9afd702571',
   '0032_invoice_indexes': '698184bf140a8a2f2cf85a3d9be190a955e4d29ec88e7f60bdbe5e70868e1075',
   '0033_audit_indexes': 'dacbdc05a2ed925b23a2277d04023a40366b000e801d92cde4b0844419271176',
-  '0034_sign_in_functions': '77825639ab19244dfc29baf16eec8ce27e0de926f8d94d2bce6de574e4aeda2b',
+  '0034_radius_functions': 'faeefc7b7161aaf131438bb862999ddcbca935dec9165b55ad087069771a61c7',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -18,6 +18,7 @@ import { panelMigration } from './panel-migration.ts';
 import { RESELLER_COUNTS } from './panel-reseller-counts.ts';
 import { PORT_LIMIT } from './port-limit.ts';
 import { RADIUS_COUNTING } from './radius-counting.ts';
+import { RADIUS_FUNCTIONS } from './radius-functions.ts';
 import { RADIUS_LOST_STOPS } from './radius-lost-stops.ts';
 import { RADIUS_SEAL } from './radius-seal.ts';
 import { RADIUS_SERVICE_WRITES } from './radius-service-writes.ts';
@@ -32,7 +33,6 @@ import { RESELLER_MOVES, SKIP_UNMOVED } from './reseller-moves.ts';
 import { RETENTION } from './retention.ts';
 import { AUDIT_INDEXES, INVOICE_INDEXES, NOTE_INDEX } from './search-indexes.ts';
 import { SESSION_SUBSCRIBERS } from './session-subscribers.ts';
-import { SIGN_IN_FUNCTIONS } from './sign-in-functions.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
@@ -470,7 +470,7 @@ export const migrations: Readonly<Record<string, Migration>> = {
   '0033_audit_indexes': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...AUDIT_INDEXES),
   },
-  '0034_sign_in_functions': {
-    up: (db) => runStatements(db, ...SIGN_IN_FUNCTIONS),
+  '0034_radius_functions': {
+    up: (db) => runStatements(db, ...RADIUS_FUNCTIONS),
   },
 };
