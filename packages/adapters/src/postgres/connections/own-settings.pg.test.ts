@@ -32,6 +32,7 @@ const ODD_VALUES = [
   ['lock_timeout', '1'],
   ['idle_in_transaction_session_timeout', '1'],
   ['idle_session_timeout', '1'],
+  ['jit', 'on'],
   ['local_preload_libraries', 'nowhere'],
   ['synchronous_commit', 'off'],
 ] as const;

@@ -33,6 +33,8 @@ const SETTINGS = {
   lock_timeout: '0',
   idle_in_transaction_session_timeout: '0',
   idle_session_timeout: '0',
+  // PostgreSQL compiles a statement whose estimated cost is high, at each run. That takes seconds, and none of ours gains by it.
+  jit: 'off',
   // A library that is missing on this server would end each new connection.
   local_preload_libraries: '',
 } as const;

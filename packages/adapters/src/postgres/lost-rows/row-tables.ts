@@ -108,7 +108,7 @@ export function parentsFirst(tables: readonly TableOnDisk[]): TableOnDisk[] {
 /** Writes all values as every other server does, and never reads a whole table if there is another way. */
 const BEGIN_SQL = `
   BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;
-  SET LOCAL timezone = 'UTC'; SET LOCAL enable_seqscan = off; SET LOCAL jit = off`;
+  SET LOCAL timezone = 'UTC'; SET LOCAL enable_seqscan = off`;
 const SNAPSHOT_STATEMENT_MS = 30_000;
 
 /** Runs `work` in a short transaction that only reads. */

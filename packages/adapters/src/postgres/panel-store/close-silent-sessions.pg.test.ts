@@ -32,3 +32,21 @@ test('does not measure a session by the interims of another router that reports 
     await database.server.query('SELECT acctsessionid FROM radacct WHERE acctstoptime IS NULL ORDER BY 1'),
   ).toEqual([{ acctsessionid: 'reporting' }, { acctsessionid: 'south' }]);
 });
+
+test('keeps the closed batches if a later one fails, and spares a session that has reported since the search', async () => {
+  await using database = await startPanelDatabase();
+  // Session 400 reports while the first batch runs. Session 599, in the third batch, cannot be closed.
+  await database.server.query(`
+    INSERT INTO radacct (acctsessionid, acctuniqueid, nasipaddress, acctstarttime, acctinterval, received_at)
+    SELECT n, n, '192.0.2.1', now() - interval '2 hours', 300, now() - interval '1 hour' FROM generate_series(1, 600) AS n;
+    ALTER TABLE radacct ADD CONSTRAINT refused CHECK (acctsessionid <> '599' OR acctstoptime IS NULL);
+    CREATE FUNCTION report() RETURNS trigger LANGUAGE plpgsql AS $$
+      BEGIN UPDATE radacct SET received_at = now() WHERE acctsessionid = '400'; RETURN NULL; END $$;
+    CREATE TRIGGER report AFTER UPDATE ON radacct FOR EACH ROW WHEN (NEW.acctsessionid = '1') EXECUTE FUNCTION report()`);
+  const readOpen = () => database.server.query('SELECT acctsessionid FROM radacct WHERE acctstoptime IS NULL');
+  await expect(closeSilentSessions(database.panel, new Date())).rejects.toThrow(/refused/);
+  expect(await readOpen()).toHaveLength(101);
+  await database.server.query('ALTER TABLE radacct DROP CONSTRAINT refused');
+  expect(await closeSilentSessions(database.panel, new Date())).toBe(100);
+  expect(await readOpen()).toEqual([{ acctsessionid: '400' }]);
+});

@@ -3,7 +3,10 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 import { isSubscriberOf } from '../migrations/session-subscribers.ts';
 
+/** For one call, so that its WAL does not leave a secondary behind. */
 const MAX_CLOSED = 5_000;
+/** Each session runs several triggers. A statement that times out closes nothing, and would fail in the same way next time. */
+const BATCH_SIZE = 250;
 /** Three missed interims, and half an interval for the third to arrive. */
 const SILENT_INTERVALS = 3.5;
 /** RFC 2869 allows no interval under a minute. A router that reports sooner has had another reason, such as a new address. */
@@ -15,10 +18,8 @@ const HEARD_AT = 'coalesce(received_at, greatest(acctupdatetime, interval_change
  * A session that has sent interims is measured by its own interval. One that has not is measured by its router's, but only if it
  * was asked for the present interval, and the router sent interims for sessions of its kind when it began. Routers that report
  * the same address are told apart by their entries in the panel. Entry 0 stands for all of them, for a session whose entry is unknown.
- *
- * Locked rows are left for the next call, so this never waits for accounting and cannot deadlock with it.
  */
-const CLOSE_SQL = `
+const FIND_SQL = `
   WITH quiet AS MATERIALIZED (
     SELECT radacctid, nasipaddress, source_address, coalesce(nasporttype, '') AS kind, acctstarttime, received_at,
            ${HEARD_AT} AS heard_at,
@@ -45,13 +46,22 @@ const CLOSE_SQL = `
     SELECT quiet.*, coalesce(own_seconds, CASE WHEN was_asked AND acctstarttime
              BETWEEN since - make_interval(secs => seconds) AND until + make_interval(secs => seconds) THEN seconds END) AS seconds
       FROM quiet LEFT JOIN entries USING (source_address)
-      LEFT JOIN routers ON (routers.nasipaddress, routers.kind, routers.entry) = (quiet.nasipaddress, quiet.kind, coalesce(entries.entry, 0))),
-  silent AS MATERIALIZED (
-    SELECT radacctid, panel_subscriber_of(radacct) AS subscriber_id FROM radacct JOIN measured USING (radacctid)
-     WHERE heard_at < $1::timestamptz - make_interval(secs => $3::float8 * seconds)
-       AND $5::timestamptz < $1::timestamptz - make_interval(secs => seconds)
-       AND acctstoptime IS NULL AND radacct.received_at IS NOT DISTINCT FROM measured.received_at
-     LIMIT $4 FOR NO KEY UPDATE OF radacct SKIP LOCKED)
+      LEFT JOIN routers ON (routers.nasipaddress, routers.kind, routers.entry) = (quiet.nasipaddress, quiet.kind, coalesce(entries.entry, 0)))
+  SELECT radacctid, received_at::text FROM measured
+   WHERE heard_at < $1::timestamptz - make_interval(secs => $3::float8 * seconds)
+     AND $5::timestamptz < $1::timestamptz - make_interval(secs => seconds)
+   LIMIT $4`;
+
+/**
+ * A session that has reported since the search stays open. Locked rows are left for the next call, so this never waits for
+ * accounting and cannot deadlock with it.
+ */
+const CLOSE_SQL = `
+  WITH silent AS MATERIALIZED (
+    SELECT session.* FROM json_to_recordset($1) AS found (radacctid bigint, received_at timestamptz), LATERAL (
+      SELECT radacctid, panel_subscriber_of(radacct) AS subscriber_id FROM radacct
+       WHERE radacctid = found.radacctid AND acctstoptime IS NULL AND received_at IS NOT DISTINCT FROM found.received_at
+         FOR NO KEY UPDATE SKIP LOCKED) AS session)
   UPDATE radacct SET acctstoptime = coalesce(acctupdatetime, acctstarttime, received_at), acctterminatecause = 'Stale-Session'
    WHERE radacctid = ANY (ARRAY(
      SELECT radacctid FROM silent
@@ -87,7 +97,11 @@ export async function closeSilentSessions(
   const close = async (): Promise<number> => {
     for (const sql of [PRUNE_SQL, PRUNE_NAMES_SQL]) await panel.query(sql, [until, MAX_CLOSED]);
     const values = [until, MIN_INTERVAL_SECONDS, SILENT_INTERVALS, MAX_CLOSED, healthySince.toISOString()];
-    return (await panel.query(CLOSE_SQL, values)).length;
+    const silent = await panel.query(FIND_SQL, values);
+    let count = 0;
+    for (let start = 0; start < silent.length; start += BATCH_SIZE)
+      count += (await panel.query(CLOSE_SQL, [JSON.stringify(silent.slice(start, start + BATCH_SIZE))])).length;
+    return count;
   };
   return unlessTableMissing(close(), 0);
 }

@@ -20,7 +20,7 @@ const STAGED_COLUMNS = sql.raw(VALUES.map((name) => `staged.${name}`).join(', ')
 // Without statistics of the growing tables, the planner may read a whole table for each batch. Without the time-out, a
 // suspended command would keep its locks.
 const PREPARE = sql`
-  SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off; SET LOCAL jit = off;
+  SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off;
   SET LOCAL idle_in_transaction_session_timeout = '60s'`;
 
 export function createImportStore(panel: DatabasePool): ImportStore {

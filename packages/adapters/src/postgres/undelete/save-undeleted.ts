@@ -16,7 +16,7 @@ const UNDELETE_LOCK = 7_220_031;
 const COUNTER_BATCH_CHARACTERS = 1_000_000;
 
 /** Without the time-out, a suspended command would keep its locks. */
-const BEGIN_SQL = `BEGIN; SET LOCAL jit = off; SET LOCAL idle_in_transaction_session_timeout = '60s'`;
+const BEGIN_SQL = `BEGIN; SET LOCAL idle_in_transaction_session_timeout = '60s'`;
 
 /** A column that the backup lacks gets its default. */
 const COLUMNS_SQL = `

@@ -15,9 +15,7 @@ export function inQueueTransaction<Result>(
 ): Promise<Result> {
   return panel.session(
     async (session) => {
-      await session.query(
-        `BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL enable_seqscan = off; SET LOCAL jit = off; ${LOCK_QUEUE}`,
-      );
+      await session.query(`BEGIN ISOLATION LEVEL REPEATABLE READ; SET LOCAL enable_seqscan = off; ${LOCK_QUEUE}`);
       const result = await work(session);
       await session.query('COMMIT');
       return result;
