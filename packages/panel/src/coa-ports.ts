@@ -59,8 +59,12 @@ export interface CoaQueue {
   backlog(): Promise<Backlog>;
   /** Turns some of the noted changes into requests. */
   plan(): Promise<Planned>;
-  /** Returns due requests that the present state still calls for, disconnects first. They stay queued until `record`. */
-  take(busySources: readonly string[]): Promise<Batch[]>;
+  /**
+   * Returns due requests that the present state still calls for, disconnects first. They stay queued until `record`.
+   *
+   * @param running Their sources get no second batch, and their targets only as many requests as they can be sent in a second.
+   */
+  take(running: readonly Batch[]): Promise<Batch[]>;
   record(batches: readonly SentBatch[]): Promise<void>;
   /** Deletes what belongs to ended sessions and old changes. */
   prune(): Promise<void>;

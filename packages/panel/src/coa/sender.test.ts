@@ -23,7 +23,7 @@ function aSender(sources: readonly string[], open = () => 'secret') {
     backlog: vi.fn<CoaQueue['backlog']>(() => Promise.resolve({ isOn: true, needsPlan: false, hasDue: true })),
     plan: () => Promise.resolve({ heldCount: 0, hasMore: true }),
     take: vi.fn<CoaQueue['take']>((busy) =>
-      Promise.resolve(sources.filter((each) => !busy.includes(each)).map(batchOf)),
+      Promise.resolve(sources.filter((each) => !busy.some(({ source }) => source === each)).map(batchOf)),
     ),
     record: vi.fn<CoaQueue['record']>(() => Promise.resolve()),
     prune: () => Promise.resolve(),

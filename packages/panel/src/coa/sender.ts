@@ -49,7 +49,7 @@ export function createSender(deps: SenderDeps): Sender {
   };
 
   const startBatches = async (signal: AbortSignal): Promise<void> => {
-    for (const batch of await queue.take([...running.keys()].map(({ source }) => source))) {
+    for (const batch of await queue.take([...running.keys()])) {
       running.set(batch, null);
       void sendBatch(deps, batch, signal).then((answers) => running.set(batch, { ...batch, answers }));
     }

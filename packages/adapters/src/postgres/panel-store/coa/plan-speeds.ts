@@ -1,6 +1,15 @@
 /** Queues a CoA for each session whose router may have another speed than a sign-in would get now. */
 import { onlyRow, type Session } from '../../connections/session.ts';
-import { ACCEPT_MARGIN, CHANGES, describeSessions, QUEUE, RATE, SERVICE_RATES, sessionIdsOf } from './session-sql.ts';
+import {
+  ACCEPT_MARGIN,
+  CHANGES,
+  describeRoutes,
+  describeSessions,
+  QUEUE,
+  RATE,
+  SERVICE_RATES,
+  sessionIdsOf,
+} from './session-sql.ts';
 
 const SCANNED_PER_STEP = 2_000;
 
@@ -61,14 +70,17 @@ const LAST_NAME_SQL = `
   SELECT max(username) AS name FROM (
     SELECT username FROM radacct WHERE acctstoptime IS NULL AND username > $1 ORDER BY username LIMIT $2) AS next`;
 
+const HAS_FORKED = '(SELECT forks < panel_count_forks() FROM cluster_coa_state)';
+
 /**
  * Another main may have sent speeds, so all are sent again. That begins when the failover's own load has passed, and takes a fifth of a
- * router's pace, so that real changes go first.
+ * target's pace, so that real changes go first.
  */
 const RESEND_SQL = `
+  WITH ${describeRoutes(`SELECT DISTINCT source FROM ${QUEUE} WHERE ${HAS_FORKED}`)}
   UPDATE ${QUEUE} AS queued SET rate = NULL, tries = 0, due_at = now() + interval '1 minute' + place * interval '100 ms'
-    FROM (SELECT radacctid, acctsessionid, task, row_number() OVER (PARTITION BY source) AS place FROM ${QUEUE}
-           WHERE task = 'speed' AND rate IS NOT NULL AND (SELECT forks < panel_count_forks() FROM cluster_coa_state)) AS known
+    FROM (SELECT radacctid, acctsessionid, task, row_number() OVER (PARTITION BY address, port) AS place
+            FROM routes JOIN ${QUEUE} USING (source) WHERE task = 'speed' AND rate IS NOT NULL AND ${HAS_FORKED}) AS known
    WHERE (queued.radacctid, queued.acctsessionid, queued.task) = (known.radacctid, known.acctsessionid, known.task);
   UPDATE cluster_coa_state SET forks = panel_count_forks() WHERE forks IS DISTINCT FROM panel_count_forks()`;
 

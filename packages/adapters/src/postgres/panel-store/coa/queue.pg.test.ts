@@ -52,12 +52,13 @@ function start(
             nullif('0x${Buffer.from(cookie).toString('hex')}', '0x'))`);
 }
 
-function startMany(count: number) {
+/** The sessions are spread over so many addresses of the entry "towers". */
+function startMany(count: number, sources = 1) {
   return sql(`
     INSERT INTO subscribers (id, username, service_id) OVERRIDING SYSTEM VALUE
       SELECT 100 + n, 'many-' || n, 2 FROM generate_series(1, ${String(count)}) AS n;
     INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime)
-      SELECT id, id, username, '10.0.0.2', now() - interval '5 minutes' FROM subscribers WHERE id > 100`);
+      SELECT id, id, username, '10.0.0.10'::inet + id % ${String(sources)}, now() - interval '5 minutes' FROM subscribers WHERE id > 100`);
 }
 
 async function plan(): Promise<void> {
@@ -428,11 +429,49 @@ describe('speeds', () => {
     await sql('UPDATE services SET upload_kbps = 1 WHERE id = 2');
     await change('is_active = false', 'many-2000');
     await plan();
-    expect(await queue.take(['10.0.0.2'])).toEqual([]);
-    const [batch] = await queue.take([]);
+    const batches = await queue.take([]);
+    expect(await queue.take(batches)).toEqual([]);
+    const [batch] = batches;
     expect(batch?.requests).toHaveLength(50);
     expect(batch?.requests[0]).toMatchObject({ username: 'many-2000', rate: null });
     expect((await store.status()).queued).toEqual({ disconnects: 1, speed_changes: 2_100 });
+  });
+});
+
+describe('routers that share a CoA address', () => {
+  const requestsOf = (batches: readonly Batch[]) => batches.flatMap(({ requests }) => requests);
+
+  beforeEach(async () => {
+    await startMany(1_200, 40);
+    await sql(`
+      UPDATE nas_devices SET coa_address = '192.0.2.7' WHERE id = 1;
+      INSERT INTO nas_devices (id, name, address, type, secret_sealed, coa_enabled) OVERRIDING SYSTEM VALUE
+        VALUES (3, 'apart', '10.0.0.1', 'mikrotik', '', true)`);
+    await change('service_id = 2');
+    await plan();
+  });
+
+  test('get 50 requests at a time together, take turns, and hold up no other address', async () => {
+    const first = (await queue.take([])).filter(({ target }) => target.address === '192.0.2.7');
+    expect([first.length, requestsOf(first).length]).toEqual([40, 50]);
+    expect(await queue.take(first)).toMatchObject([{ target: { address: '10.0.0.1' } }]);
+    const [slow, answered] = [first.slice(0, 1), first.slice(1)];
+    await answer(answered, ACK);
+    const next = (await queue.take(slow)).filter(({ target }) => target.address === '192.0.2.7');
+    expect(requestsOf([...slow, ...next])).toHaveLength(50);
+    expect(await sent()).toHaveLength(1_201 - requestsOf(answered).length);
+  });
+
+  test('get their speeds again after a failover at 10 a second together', async () => {
+    await sent();
+    await sql(`
+      INSERT INTO cluster_events (id, at, type, actor, severity, message, details)
+      VALUES (gen_random_uuid(), now(), 'failover_completed', 'system', 'info', '', '{}')`);
+    await plan();
+    await sql('DELETE FROM cluster_events');
+    expect(await sql('SELECT (max(due_at) - min(due_at))::text AS span FROM cluster_coa_queue')).toEqual([
+      { span: '00:01:59.9' },
+    ]);
   });
 });
 

@@ -72,7 +72,7 @@ export function createCoaQueue(panel: DatabasePool): CoaQueue {
   return {
     backlog: async () => onlyRow(await panel.query<Backlog>(BACKLOG_SQL, [], { name: 'coa-backlog' })),
     plan: () => inQueueTransaction(panel, plan),
-    take: (busySources) => inQueueTransaction(panel, (session) => takeRequests(session, busySources)),
+    take: (running) => inQueueTransaction(panel, (session) => takeRequests(session, running)),
     record: (batches) => inQueueTransaction(panel, (session) => recordAnswers(session, batches)),
     async prune() {
       await inQueueTransaction(panel, (session) => session.query(`SET LOCAL enable_seqscan = on; ${PRUNE_SQL}`));

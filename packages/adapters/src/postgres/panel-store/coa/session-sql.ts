@@ -80,6 +80,14 @@ export const describeSessions = (picked: string, binding: Binding = BOUND): stri
       LEFT JOIN LATERAL (SELECT * FROM subscribers WHERE id = (SELECT ${binding.subscriber}) LIMIT 1) AS owner ON true
      WHERE session.radacctid = ANY (ARRAY(${picked})))`;
 
+/** The CTE `routes`: each `source` that `picked` selects, with the address and port to which its requests go. */
+export const describeRoutes = (picked: string): string => `
+  networks AS MATERIALIZED (SELECT id, address::inet AS network, coa_address, coa_port FROM nas_devices),
+  routes AS MATERIALIZED (
+    SELECT picked.*, router.id AS router_id, coalesce(coa_address, source) AS address, coalesce(coa_port, 0) AS port
+      FROM (${picked}) AS picked
+      LEFT JOIN LATERAL (SELECT * FROM networks WHERE network >>= source ORDER BY masklen(network) DESC LIMIT 1) AS router ON true)`;
+
 /** Selects the ids of the sessions that may be a subscriber's: the open ones, and those in the queue. */
 export const sessionIdsOf = (subscriberId: string, username: string, binding: Binding = BOUND): string => `
   SELECT radacctid FROM radacct WHERE acctstoptime IS NULL AND username = ${username}

@@ -2,11 +2,14 @@
 import { MAX_DISCONNECT_AGE_MINUTES } from '@proxpanel/contracts/radius/coa';
 import type { Batch } from '@proxpanel/panel/coa-ports';
 import type { Session } from '../../connections/session.ts';
-import { describeSessions, IS_WANTED, QUEUE, RATE, SERVICE_RATES } from './session-sql.ts';
+import { describeRoutes, describeSessions, IS_WANTED, QUEUE, RATE, SERVICE_RATES } from './session-sql.ts';
 
-/** One second's worth, so that a new disconnect soon has its turn. */
-const MAX_PER_ROUTER = 50;
-const MAX_ROUTERS = 100;
+/**
+ * Requests on their way to one address and port, from all its sources together. This is one second's worth, so that each starts
+ * while its check is still valid, and a new disconnect soon has its turn.
+ */
+const MAX_PER_TARGET = 50;
+const MAX_SOURCES = 100;
 const MAX_TAKEN = 1_000;
 
 interface Taken {
@@ -34,15 +37,28 @@ const HOLD_OLD_SQL = `
   UPDATE ${QUEUE} SET hold = 'too_old', held_at = now(), due_at = NULL
    WHERE task = 'disconnect' AND due_at <= now() AND ordered_at < now() - make_interval(mins => $1)`;
 
+const DUE_SOURCES = `
+  SELECT source, min(task) AS first_task, min(due_at) AS first_due_at FROM ${QUEUE}
+   WHERE due_at <= now() AND source <> ALL (ARRAY(SELECT source FROM busy)) GROUP BY source`;
+
+/** The sources of one target take turns, so that a silent one cannot use up the room of the others. */
 const TAKE_SQL = `
-  WITH sources AS (
-    SELECT source FROM ${QUEUE} WHERE due_at <= now() AND source <> ALL ($1::inet[])
-     GROUP BY source ORDER BY min(task), min(due_at) LIMIT ${String(MAX_ROUTERS)}),
+  WITH busy AS (SELECT * FROM json_to_recordset($1) AS batch (source inet, address inet, port integer, count integer)),
+  ${describeRoutes(DUE_SOURCES)},
+  ranked AS (
+    SELECT routes.*, ${String(MAX_PER_TARGET)} - coalesce(used, 0) AS room,
+           row_number() OVER (PARTITION BY address, port ORDER BY first_task, first_due_at) AS rank
+      FROM routes LEFT JOIN (SELECT address, port, sum(count) AS used FROM busy GROUP BY 1, 2) AS load USING (address, port)),
+  sources AS (SELECT * FROM ranked WHERE rank <= room ORDER BY first_task, rank, first_due_at LIMIT ${String(MAX_SOURCES)}),
+  candidates AS (
+    SELECT next.*, room, row_number() OVER (PARTITION BY address, port ORDER BY task, place, rank) AS place_at_target
+      FROM sources, LATERAL (
+        SELECT *, row_number() OVER (ORDER BY task, due_at) AS place FROM (
+          SELECT radacctid, acctsessionid, task, turn, reason, due_at, source AS queued_source FROM ${QUEUE}
+           WHERE source = sources.source AND due_at <= now() ORDER BY task, due_at LIMIT room) AS due) AS next),
   taken AS MATERIALIZED (
-    SELECT next.* FROM sources, LATERAL (
-      SELECT radacctid, acctsessionid, task, turn, reason, source AS queued_source FROM ${QUEUE}
-       WHERE source = sources.source AND due_at <= now() ORDER BY task, due_at LIMIT ${String(MAX_PER_ROUTER)}) AS next
-     LIMIT ${String(MAX_TAKEN)}),
+    SELECT radacctid, acctsessionid, task, turn, reason, queued_source FROM candidates
+     WHERE place_at_target <= room ORDER BY task, place_at_target LIMIT ${String(MAX_TAKEN)}),
   ${describeSessions('SELECT radacctid FROM taken')}, ${SERVICE_RATES}
   SELECT radacctid, acctsessionid, task, turn, queued_source, username, source, nasipaddress, host(framedipaddress) AS framed_ip,
          acctstarttime, router_id, host(target) AS target, coa_port, secret_sealed,
@@ -63,9 +79,15 @@ const SKIP_SQL = `
     UPDATE ${QUEUE} SET due_at = NULL WHERE (radacctid, acctsessionid, task) IN (SELECT * FROM skipped WHERE task = 'speed'))
   DELETE FROM ${QUEUE} WHERE (radacctid, acctsessionid, task) IN (SELECT * FROM skipped WHERE task = 'disconnect')`;
 
-export async function takeRequests(session: Session, busySources: readonly string[]): Promise<Batch[]> {
+export async function takeRequests(session: Session, running: readonly Batch[]): Promise<Batch[]> {
+  const busy = running.map(({ source, target: { address, port }, requests }) => ({
+    source,
+    address,
+    port,
+    count: requests.length,
+  }));
   await session.query(HOLD_OLD_SQL, [MAX_DISCONNECT_AGE_MINUTES]);
-  const taken = await session.query<Taken>(TAKE_SQL, [busySources]);
+  const taken = await session.query<Taken>(TAKE_SQL, [JSON.stringify(busy)]);
   const wanted = await withoutReplaced(
     session,
     taken.filter((row) => row.is_wanted),
