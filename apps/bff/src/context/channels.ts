@@ -49,7 +49,11 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
   const notifier = createNotifier(store, environment.telegramApiUrl, clock.nowMs, log);
   return {
     notifier,
-    channels: { ...store, read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()) },
+    channels: {
+      ...store,
+      failure: mirror.failure,
+      read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()),
+    },
     loadRenderer: (language) => loadRenderer(language, { directory: environment.webDist }),
     timeZone: () => knownZoneOrUtc(zone.rows()[0] ?? 'UTC'),
     ownUrl: environment.nodeApiUrl,

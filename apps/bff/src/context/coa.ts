@@ -6,7 +6,6 @@ import { createCoaQueue } from '@proxpanel/adapters/postgres/panel-store/coa/que
 import { createRouterWatch } from '@proxpanel/adapters/postgres/panel-store/coa/router-watch';
 import { createCoaStore } from '@proxpanel/adapters/postgres/panel-store/coa/store';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
-import { ignoringFaults } from '@proxpanel/cluster/loops/cluster-loops';
 import type { Task } from '@proxpanel/cluster/loops/service';
 import { addressOfMain } from '@proxpanel/cluster/state/membership';
 import { bootMs } from '@proxpanel/cluster/state/peer-contact';
@@ -42,7 +41,7 @@ export function connectCoa(cluster: ClusterContext, pool: DatabasePool, seal: Co
     if (problems !== null && problems.silent.length > 0) await probeSilentRouters(deps, watch, signal);
   };
   const routerWatch: Task = {
-    tick: (signal) => ignoringFaults(cluster, () => watchRouters(signal)),
+    tick: watchRouters,
     run: (ticks, wake) => ticks().finally(roles.onChange(wake)),
   };
   return { tasks: { coa, routerWatch }, store: createCoaStore(pool), send, seal, takesWrites };

@@ -19,17 +19,18 @@ export function createPanelTasks(
   clock: ClockPort,
   canAsk: () => boolean,
 ): Omit<ServerParts['panel'], 'coa' | 'routerWatch'> {
-  const asking = (ask: () => Promise<unknown>): Task => ({
+  const asking = (ask: () => Promise<unknown>, { failure }: Required<Pick<Task, 'failure'>>): Task => ({
+    failure,
     async tick() {
       if (canAsk()) await ask();
     },
   });
   return {
-    targets: asking(() => refreshChannels(channels, clock)),
-    accounts: asking(() => accounts.refresh()),
-    apiTokens: asking(() => apiTokens.synchronize()),
+    targets: asking(() => refreshChannels(channels, clock), channels),
+    accounts: asking(() => accounts.refresh(), accounts),
+    apiTokens: asking(() => apiTokens.synchronize(), apiTokens),
     revocations: createRevocationTask(revocations, canAsk),
-    signIns: { tick: () => signIns.synchronize(canAsk()) },
+    signIns: { tick: () => signIns.synchronize(canAsk()), failure: signIns.failure },
   };
 }
 
@@ -38,6 +39,7 @@ function createRevocationTask(revocations: Panel['revocations'], canAsk: () => b
   return {
     pauseMs: (intervalMs) =>
       Math.min(Math.max(intervalMs, PAUSE_PER_REVOCATION_MS * count), LONGEST_REVOCATION_INTERVAL_MS),
+    failure: revocations.failure,
     async tick() {
       count = await revocations.synchronize(canAsk());
     },

@@ -11,6 +11,8 @@ export interface ChannelDeps extends Pick<Ports, 'clock' | 'random'> {
   readonly notifier: NotifierPort;
   readonly channels: {
     refresh(): Promise<void>;
+    /** Returns the error of the last refresh; undefined if it has succeeded. */
+    readonly failure: () => unknown;
     /** From the database if it answers soon, otherwise from this server's copy. */
     read(): Promise<NotificationSettings>;
     save(id: string | null, body: ChannelBody, actor: string): Promise<Channel>;

@@ -8,6 +8,8 @@ export interface Mirror<Row> {
   readonly rows: () => readonly Row[];
   /** Never throws: without the database the copy stays, and with a full disk it is in memory. */
   readonly refresh: () => Promise<void>;
+  /** Returns the error of the last refresh; undefined if it has succeeded. */
+  readonly failure: () => unknown;
 }
 
 interface MirrorFile<Row> {
@@ -18,7 +20,7 @@ interface MirrorFile<Row> {
 export function createMirror<Row>(table: { list(): Promise<Row[]> }, file: MirrorFile<Row>, log: LogPort): Mirror<Row> {
   let rows = file.found;
   let saved = rows;
-  let isFailing = false;
+  let failure: unknown;
   let waiting: Promise<void> | null = null;
   const inOrder = pLimit(1);
   const copy = async (): Promise<void> => {
@@ -27,13 +29,13 @@ export function createMirror<Row>(table: { list(): Promise<Row[]> }, file: Mirro
       rows = await table.list();
       if (!isDeepStrictEqual(rows, saved)) await file.save(rows);
       saved = rows;
-      isFailing = false;
+      failure = undefined;
     } catch (error) {
       logIfDefect(log, error, 'copying the notification settings failed');
-      if (!isFailing) log.warn(errorFields(error), 'the notification settings cannot be copied');
-      isFailing = true;
+      if (failure === undefined) log.warn(errorFields(error), 'the notification settings cannot be copied');
+      failure = error;
     }
   };
   // Callers share the next reading, so a database that hangs builds no queue.
-  return { rows: () => rows, refresh: () => (waiting ??= inOrder(copy)) };
+  return { rows: () => rows, failure: () => failure, refresh: () => (waiting ??= inOrder(copy)) };
 }

@@ -48,7 +48,7 @@ export function withMemberList(tick: Tick): Tick {
 
 export async function heartbeat(context: ClusterContext, signal: AbortSignal): Promise<void> {
   await sendHeartbeat(context, signal);
-  await ignoringFaults(context, () => writeOwnRow(context));
+  await writeOwnRow(context);
 }
 
 export function heartbeatIntervalMs(context: ClusterContext): number {
@@ -58,16 +58,23 @@ export function heartbeatIntervalMs(context: ClusterContext): number {
     : settingsOf(context).heartbeat_interval_ms;
 }
 
+/** A Fault of one step does not stop the others. The first is thrown at the end. */
 export async function assertAndFix(context: ClusterContext): Promise<void> {
-  await ignoringFaults(context, () => ensureWalTimeouts(context));
-  await ignoringFaults(context, () => fixReplay(context));
-  await assertCluster(context);
-  await ignoringFaults(context, () => watchRecoverySettings(context));
+  let first: Fault | undefined;
+  for (const step of [ensureWalTimeouts, fixReplay, assertCluster, watchRecoverySettings]) {
+    try {
+      await step(context);
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error;
+      first ??= error;
+    }
+  }
+  if (first !== undefined) throw first;
 }
 
 export async function checkDisks(context: ClusterContext): Promise<void> {
   await watchDisks(context);
-  await ignoringFaults(context, () => releaseSlotsOfAbsent(context));
+  await releaseSlotsOfAbsent(context);
 }
 
 /** Measures what PostgreSQL does not replicate (docs/joining.md#what-postgresql-does-not-replicate). */
@@ -93,20 +100,16 @@ export function createUploadsTask(context: ClusterContext): Task {
  */
 export async function follow(context: ClusterContext, signal: AbortSignal): Promise<void> {
   if (context.lock.running() !== null) return;
-  await ignoringFaults(context, async () => {
-    await attachToMain(context, signal);
-    await noteCaughtUp(context);
-    // On main, rule 27 does this.
-    if (configuredRole(context.nodeFile.get().membership) === 'secondary') await startAfterCrash(context);
-  });
+  await attachToMain(context, signal);
+  await noteCaughtUp(context);
+  // On main, rule 27 does this.
+  if (configuredRole(context.nodeFile.get().membership) === 'secondary') await startAfterCrash(context);
 }
 
 export async function observe(context: ClusterContext): Promise<void> {
-  await ignoringFaults(context, async () => {
-    await observeReplication(context);
-    await noteFormerMainsReplication(context);
-    await readPromotionRows(context);
-  });
+  await observeReplication(context);
+  await noteFormerMainsReplication(context);
+  await readPromotionRows(context);
 }
 
 /**
@@ -122,17 +125,4 @@ export function shutGateUntilAsked(context: ClusterContext): void {
 function isCloning(context: ClusterContext): boolean {
   const script = context.nodeFile.get().join_script;
   return script !== null && !script.finished;
-}
-
-/**
- * Logs a Fault instead of throwing it. For example, the database may stop while a loop works. The next round of the loop
- * tries again.
- */
-export async function ignoringFaults(context: ClusterContext, work: () => Promise<void>): Promise<void> {
-  try {
-    await work();
-  } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-    context.log.warn({ code: error.code, reason: error.message }, 'background task failed; retrying at the next tick');
-  }
 }

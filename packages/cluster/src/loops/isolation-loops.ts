@@ -10,7 +10,6 @@ import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import { ignoringFaults } from './cluster-loops.ts';
 
 /** Pauses between rounds: on a read-only server that hears no other, while something is amiss, and otherwise. */
 const PAUSE_MS = { urgent: 2_000, watchful: 10_000, calm: 30_000 } as const;
@@ -26,7 +25,7 @@ export function checkOtherPaths(context: ClusterContext, signal: AbortSignal): P
 async function whileChecked(context: ClusterContext, check: (membership: Membership) => Promise<void>): Promise<void> {
   const { membership } = context.nodeFile.get();
   if (membership !== null && checksIsolation(context, membership)) {
-    await ignoringFaults(context, () => check(membership));
+    await check(membership);
   } else if (context.memory.isolation.machine !== null) context.memory.isolation = createIsolationMemory();
 }
 

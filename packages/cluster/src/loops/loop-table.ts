@@ -38,7 +38,6 @@ import {
   follow,
   heartbeat,
   heartbeatIntervalMs,
-  ignoringFaults,
   observe,
   settingsOf,
   withMemberList,
@@ -72,11 +71,6 @@ function bySetting(name: keyof ClusterSettings & `${string}_interval_ms`, maxMs 
 /** The same, but `maxMs` outside a cluster. */
 function memberSetting(name: keyof ClusterSettings & `${string}_interval_ms`, maxMs: number) {
   return ({ nodeFile }: ClusterContext): number => Math.min(maxMs, nodeFile.get().membership?.settings[name] ?? maxMs);
-}
-
-/** For a tick that may meet a stopped database, and then waits for the next one. */
-function patient(tick: (context: ClusterContext) => Promise<void>) {
-  return (context: ClusterContext): Promise<void> => ignoringFaults(context, () => tick(context));
 }
 
 const hasArbiter = ({ arbiter }: ClusterContext): boolean => arbiter.configured;
@@ -117,27 +111,27 @@ export const LOOPS: readonly Loop[] = [
     create: (context: ClusterContext, _: unknown, wake: (name: string) => void) =>
       createExchangeTask(context, () => ['heartbeat', 'probe'].forEach(wake)),
   },
-  { name: 'evaluate', intervalMs: 1_000, tick: patient(evaluateNodes), restsWhile: notMain },
-  { name: 'address', intervalMs: 2_000, tick: patient(tellNewAddress), restsWhile: notMain },
+  { name: 'evaluate', intervalMs: 1_000, tick: evaluateNodes, restsWhile: notMain },
+  { name: 'address', intervalMs: 2_000, tick: tellNewAddress, restsWhile: notMain },
   // Every member must refuse a removed server within 2 s. Faster after a start, until it has read who has left meanwhile.
-  { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: patient(runRotationTick) },
-  { name: 'hand-out', intervalMs: 1_000, tick: patient(tellMembers) },
+  { name: 'rotation', intervalMs: ({ memory }) => (memory.rotationRead ? 1_000 : 50), tick: runRotationTick },
+  { name: 'hand-out', intervalMs: 1_000, tick: tellMembers },
   // Short, because the guard of a disbanded cluster must be stopped before its deadline.
   {
     name: 'disbanding',
     intervalMs: 500,
-    tick: patient(resumeDisbanding),
+    tick: resumeDisbanding,
     restsWhile: (membership) => membership?.is_disbanding !== true,
   },
   { name: 'assert', intervalMs: bySetting('probe_interval_ms', 10_000), tick: assertAndFix },
   // Short, because after a role change a secondary gets no new data until it follows the new one.
   { name: 'follow', intervalMs: 200, tick: follow, restsWhile: notSecondary },
   { name: 'health-facts', intervalMs: memberSetting('heartbeat_interval_ms', 5_000), tick: refreshHealthFacts },
-  { name: 'missing rows', intervalMs: 1_000, tick: patient(updateMissingRows) },
-  { name: 'verdict', intervalMs: 1_000, tick: patient(saveVerdict) },
+  { name: 'missing rows', intervalMs: 1_000, tick: updateMissingRows },
+  { name: 'verdict', intervalMs: 1_000, tick: saveVerdict },
   // The page's chart shows one hour and is 230 px wide, so more points would not be visible.
   { name: 'figures', intervalMs: 10_000, tick: (context: ClusterContext) => Promise.resolve(recordFigures(context)) },
-  { name: 'journal', intervalMs: 5_000, tick: patient(flushJournal) },
+  { name: 'journal', intervalMs: 5_000, tick: flushJournal },
   {
     name: 'parity',
     intervalMs: bySetting('heartbeat_interval_ms', 5_000),
@@ -148,7 +142,7 @@ export const LOOPS: readonly Loop[] = [
   {
     name: 'database files',
     intervalMs: bySetting('heartbeat_interval_ms', 5_000),
-    tick: patient(checkDatabaseFiles),
+    tick: checkDatabaseFiles,
     notSimulated: 'No file is damaged or replaced here, and no process outlives its postmaster.',
   },
   // Short, because a tick calls main only if main's uploads differ from this server's.
@@ -162,11 +156,11 @@ export const LOOPS: readonly Loop[] = [
   {
     name: 'checklist',
     intervalMs: 5_000,
-    tick: patient(updateChecklist),
+    tick: updateChecklist,
     notSimulated: IN_NEWS_WORLDS,
   },
   // Each tick without WAL is one more connection to main, and some lines in the logs of both servers.
-  { name: 'receiver', intervalMs: 5_000, tick: patient(watchReceiver) },
+  { name: 'receiver', intervalMs: 5_000, tick: watchReceiver },
   // Short, because there is no spare server until the old main is back.
   { name: 'old main', intervalMs: 200, create: createOldMainTask },
   { name: 'retention', intervalMs: 3_600_000, create: (_, { retention }) => retention.rows, notSimulated: ONLY_TIDIES },
@@ -232,7 +226,7 @@ export const LOOPS: readonly Loop[] = [
   {
     name: 'silent sessions',
     intervalMs: 60_000,
-    tick: (context, _, { radius }) => ignoringFaults(context, () => closeSilentSessions(context, radius)),
+    tick: (context, _, { radius }) => closeSilentSessions(context, radius),
     notSimulated: "It closes subscribers' sessions. Here, that would be one more client's write.",
   },
   {

@@ -7,6 +7,7 @@ import type { ReadinessPort } from '../ports/readiness-ports.ts';
 import type { ClusterContext } from './cluster-context.ts';
 import { resting } from './resting.ts';
 import { createTicker, type Service, type Task, type TickerService } from './service.ts';
+import { watchService, watchTask } from './task-failures.ts';
 
 /** What only a real server has. The tasks are those whose code lies outside this package. */
 export interface ServerParts {
@@ -55,13 +56,14 @@ export function createLoops(loops: readonly Loop[], context: ClusterContext, par
   const tickers = new Map<string, TickerService>();
   const wake: Wake = (name) => tickers.get(name)?.wake();
   function serve<Parts>({ name, restsWhile }: Row, work: Work<Parts>, given: Parts): Service[] {
-    if ('run' in work) return [{ name, run: (signal) => work.run(context, signal, given) }];
+    if ('run' in work) return [watchService(context, { name, run: (signal) => work.run(context, signal, given) })];
     const task: Task | null =
       'create' in work ? work.create(context, given, wake) : { tick: (signal) => work.tick(context, signal, given) };
     if (task === null) return [];
     const { intervalMs } = work;
+    const watched = watchTask(context, name, task);
     const ticker = createTicker(context, {
-      ...(restsWhile === undefined ? task : resting(task, context.nodeFile, restsWhile)),
+      ...(restsWhile === undefined ? watched : resting(watched, context.nodeFile, restsWhile)),
       name,
       intervalMs: () => (typeof intervalMs === 'number' ? intervalMs : intervalMs(context)),
     });

@@ -1,6 +1,5 @@
 /** The loops that send notifications. Nothing else waits for them. */
 import type { Channel } from '@proxpanel/contracts/cluster/notifications';
-import { Fault } from '@proxpanel/contracts/fault';
 import { announceDepartures } from '../notifications/announce-departures.ts';
 import { announcePromotions } from '../notifications/announce-promotions.ts';
 import type { NotificationPorts, NotificationsContext } from '../notifications/context.ts';
@@ -18,11 +17,7 @@ export async function sendPromotionNotifications(
   context: NotificationsContext,
   ports: NotificationPorts,
 ): Promise<void> {
-  try {
-    await announcePromotions(context, enabledChannels(ports));
-  } catch (error) {
-    if (!(error instanceof Fault)) throw error;
-  }
+  await announcePromotions(context, enabledChannels(ports));
 }
 
 function enabledChannels({ notifier }: NotificationPorts): Channel[] {

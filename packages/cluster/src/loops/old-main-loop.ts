@@ -28,12 +28,8 @@ export function createOldMainTask(context: ClusterContext): Task {
         await (isGoingBack(context) ? readCurrentOperation(context) : autoRejoin(context, signal));
       } catch (error) {
         if (signal.aborted) return;
-        if (!(error instanceof Fault)) throw error;
-        hasFailed = true;
-        context.log.warn(
-          { code: error.code, reason: error.message },
-          'automatic rejoin of this former main failed; retrying',
-        );
+        hasFailed = error instanceof Fault;
+        throw error;
       }
     },
   };

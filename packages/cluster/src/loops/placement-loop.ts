@@ -3,12 +3,11 @@ import { faultIn } from '../status/hand-over-outlook.ts';
 import { readHealth } from '../status/status-verdict.ts';
 import { reconcilePlacement } from '../switchover/placement/reconcile-placement.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import { ignoringFaults } from './cluster-loops.ts';
 
 export function checkPlacement(context: ClusterContext): Promise<void> {
   const { memory, own, host } = context;
   memory.placement.isRebootPending = own.installation.installed_by === 'debian' && host.isRebootPending();
-  return ignoringFaults(context, () => reconcilePlacement(context, (nodeId) => faultOf(context, nodeId)));
+  return reconcilePlacement(context, (nodeId) => faultOf(context, nodeId));
 }
 
 export function faultOf(context: ClusterContext, nodeId: number): Sentence | null {

@@ -21,6 +21,7 @@ export function createPrepareTask(
 ): Task {
   let prepared = false;
   let retryAtMs = Infinity;
+  let slowFailure: Fault | undefined;
   let wakeLoop: (() => void) | undefined;
   const forget = (): void => {
     if (prepared) wakeLoop?.();
@@ -38,17 +39,18 @@ export function createPrepareTask(
   });
   return {
     pauseMs: (intervalMs) => (prepared ? PREPARED_MS : intervalMs),
+    failure: () => (parts.database.view().state === 'writable' ? slowFailure : undefined),
     tick: async (signal) => {
       if (prepared && parts.clock.steadyMs() < retryAtMs) return;
       if (parts.database.view().state !== 'writable') return;
-      [prepared, retryAtMs] = [false, Infinity];
+      [prepared, retryAtMs, slowFailure] = [false, Infinity, undefined];
       const slow = watchGate(parts.roles, signal);
       try {
         prepared = (await prepare(slow.allow)) === 'done';
       } catch (error) {
-        if (!(error instanceof Fault)) throw error;
+        if (!(error instanceof Fault) || !slow.wasAllowed() || parts.database.view().state !== 'writable') throw error;
         parts.log.warn({ code: error.code, reason: error.message }, 'the database could not be prepared yet');
-        if (!slow.wasAllowed() || parts.database.view().state !== 'writable') return;
+        slowFailure = error;
         // The rest was prepared before it. A lock that could not be had has cost little, and is tried at the next tick.
         prepared = true;
         retryAtMs = error.code === 'BUSY' ? 0 : parts.clock.steadyMs() + RETRY_SLOW_MS;

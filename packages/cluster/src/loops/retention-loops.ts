@@ -4,7 +4,6 @@ import { createIndexJob } from '../retention/build-session-index.ts';
 import type { Job, Pace } from '../retention/context.ts';
 import { createDeletionJob } from '../retention/delete-old-rows.ts';
 import type { ClusterContext } from './cluster-context.ts';
-import { ignoringFaults } from './cluster-loops.ts';
 import type { Task } from './service.ts';
 
 const PAUSE_MS = { works: 250, off: 86_400_000 } as const;
@@ -23,8 +22,8 @@ export function createRetentionTasks(
   port: RetentionPort,
   index: SessionIndexPort,
 ): RetentionTasks {
-  const rows = createJobTask(context, createDeletionJob(context, port));
-  const sessionIndex = createJobTask(context, createIndexJob(context, index));
+  const rows = createJobTask(createDeletionJob(context, port));
+  const sessionIndex = createJobTask(createIndexJob(context, index));
   return {
     rows,
     sessionIndex,
@@ -35,18 +34,17 @@ export function createRetentionTasks(
   };
 }
 
-function createJobTask(context: ClusterContext, job: Job): Task & { wake(): void } {
+function createJobTask(job: Job): Task & { wake(): void } {
   let pace: Pace = 'off';
   let waitMs: number = PAUSE_MS.works;
   let wakeLoop: (() => void) | undefined;
   return {
     pauseMs: (intervalMs) => ({ ...PAUSE_MS, rests: intervalMs, waits: waitMs })[pace],
+    failure: () => job.failure?.(),
     async tick(signal) {
       waitMs = pace === 'waits' ? Math.min(waitMs * 2, MAX_WAIT_MS) : PAUSE_MS.works;
       pace = 'waits';
-      await ignoringFaults(context, async () => {
-        pace = await job.step(signal);
-      });
+      pace = await job.step(signal);
     },
     run(ticks, wake) {
       wakeLoop = wake;

@@ -59,15 +59,17 @@ const AGAIN_AFTER_MS = 10_000;
  */
 export function createOwnEndTask(context: ClusterContext): Task {
   let failedMs = -Infinity;
+  let failure: unknown;
   const tick = async (signal: AbortSignal): Promise<void> => {
     await waitForEndOfReplay(context, signal);
     if (bootMs(context) - failedMs < AGAIN_AFTER_MS) return;
     try {
       await saveOwnWalPosition(context);
+      failure = undefined;
     } catch (error) {
-      failedMs = bootMs(context);
+      [failedMs, failure] = [bootMs(context), error];
       throw error;
     }
   };
-  return { tick };
+  return { tick, failure: () => failure };
 }

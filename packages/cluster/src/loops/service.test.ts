@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { Fault } from '@proxpanel/contracts/fault';
 import { recordingLog } from '../testing/node-file.ts';
 import { testClock } from '../testing/test-clock.ts';
 import { createTicker, startServices } from './service.ts';
@@ -39,4 +40,16 @@ test.each([
   await createTicker(ports, { name: 'probe', intervalMs: () => 70, tick }).run(stop.signal);
   expect(ports.sleeps).toEqual([70, 70, 70]);
   expect(ports.log.lines).toHaveLength(lines);
+});
+
+test('logs a lasting Fault once with the name of its loop, and again after a success', async () => {
+  const ports = portsWithoutWaits();
+  const stop = new AbortController();
+  const tick = (): Promise<void> => {
+    if (ports.sleeps.length === 6) stop.abort();
+    return ports.sleeps.length === 3 ? Promise.resolve() : Promise.reject(new Fault('DATABASE_DOWN', 'Too slow.'));
+  };
+  await createTicker(ports, { name: 'probe', intervalMs: () => 70, tick }).run(stop.signal);
+  const line = { fields: { loop: 'probe', code: 'DATABASE_DOWN', reason: 'Too slow.' } };
+  expect(ports.log.lines).toMatchObject([line, line]);
 });

@@ -4,18 +4,23 @@
  */
 import type { Ports } from '../ports/ports.ts';
 import { isDefect } from '@proxpanel/contracts/defect';
-import { messageOf } from '@proxpanel/contracts/fault';
+import { Fault, messageOf } from '@proxpanel/contracts/fault';
 
 export interface Service {
   readonly name: string;
   /** Runs until the signal aborts, and then resolves. If it throws, it is started again. */
-  run(signal: AbortSignal): Promise<void>;
+  readonly run: (signal: AbortSignal) => Promise<void>;
 }
 
 /** The work of a loop, with whatever it remembers between its ticks. */
 export interface Task {
   /** Does the work of one tick. If it throws, the loop logs the error and continues with the next tick. */
   readonly tick: (signal: AbortSignal) => Promise<void>;
+  /**
+   * For work whose error the tick does not throw, or that most ticks skip after an error. Returns that error until the work has
+   * succeeded, so that the page can name the task. The task logs it itself.
+   */
+  readonly failure?: () => unknown;
   /** Returns the next pause, if that is not always the loop's interval. */
   readonly pauseMs?: (intervalMs: number) => number;
   /** Surrounds all `ticks`, for example with a subscription that wakes the loop. */
@@ -39,15 +44,25 @@ export interface TickerService extends Service {
 export function createTicker({ clock, log }: Pick<Ports, 'clock' | 'log'>, ticker: Ticker): TickerService {
   let pause = new AbortController();
   const wake = (): void => pause.abort();
+  let lastReason: string | null = null;
+  const logFailure = (error: unknown): void => {
+    const fields = { loop: ticker.name, reason: messageOf(error) };
+    const code = error instanceof Fault ? error.code : null;
+    if (code === null || isDefect(error)) log.error({ ...fields, err: error }, 'a tick failed');
+    // A Fault is expected, for example when the database stops. A loop may meet it ten times a second, so log it once.
+    else if (fields.reason !== lastReason)
+      log.warn({ ...fields, code }, 'background task failed; retrying at the next tick');
+    lastReason = fields.reason;
+  };
   const ticks = async (signal: AbortSignal): Promise<void> => {
     signal.addEventListener('abort', wake, { once: true });
     while (!signal.aborted) {
       if (pause.signal.aborted) pause = new AbortController();
       try {
         await ticker.tick(signal);
+        lastReason = null;
       } catch (error) {
-        if (!signal.aborted || isDefect(error))
-          log.error({ loop: ticker.name, reason: messageOf(error), err: error }, 'a tick failed');
+        if (!signal.aborted || isDefect(error)) logFailure(error);
       }
       const pauseMs = ticker.pauseMs?.(ticker.intervalMs()) ?? ticker.intervalMs();
       await (clock.sleepCoarsely?.(pauseMs, pause.signal) ?? clock.sleep(pauseMs, pause.signal));

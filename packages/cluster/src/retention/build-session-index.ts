@@ -10,7 +10,9 @@ const WATCH_MS = 100;
 
 export function createIndexJob(context: RetentionContext, port: SessionIndexPort): Job {
   let isDue = false;
+  let failure: Fault | undefined;
   return {
+    failure: () => (isDue && context.database.view().state === 'writable' ? failure : undefined),
     reset() {
       isDue = true;
     },
@@ -18,7 +20,7 @@ export function createIndexJob(context: RetentionContext, port: SessionIndexPort
       if (!isDue || context.database.view().state !== 'writable') return 'off';
       const { state, tableBytes, isBusy } = await port.inspect();
       if (state === 'valid') {
-        isDue = false;
+        [isDue, failure] = [false, undefined];
         return 'off';
       }
       if (isBusy || (await whyWait(context)) !== null) return 'waits';
@@ -36,6 +38,7 @@ export function createIndexJob(context: RetentionContext, port: SessionIndexPort
       } catch (error) {
         if (!(error instanceof Fault)) throw error;
         context.log.warn({ reason: error.message }, 'building the session index failed; will retry');
+        failure = error;
         return 'rests';
       }
       if (state === 'missing') context.log.info({ table_bytes: tableBytes }, 'built the session index');

@@ -13,6 +13,8 @@ export type Pace = 'works' | 'waits' | 'rests' | 'off';
 
 /** Work of main in small steps. It is off until the first `reset`. */
 export interface Job {
+  /** As `Task.failure`. */
+  failure?(): unknown;
   /** @throws Fault of the database. */
   step(signal: AbortSignal): Promise<Pace>;
   /** Call it when the database has begun to take writes, or the settings have changed. */

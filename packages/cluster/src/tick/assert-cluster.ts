@@ -234,7 +234,7 @@ async function attempt(
  * Returns whether a check failed only because PostgreSQL or Redis does not run. The page says that already, so it must not
  * say it again for each check.
  */
-function isOutage({ database, redis }: TickContext, error: unknown): boolean {
+export function isOutage({ database, redis }: Pick<TickContext, 'database' | 'redis'>, error: unknown): boolean {
   if (!(error instanceof Fault)) return false;
   const { state } = database.view();
   if (error.code === 'DATABASE_DOWN') return state === 'down' || state === 'starting';

@@ -5,6 +5,11 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 
 export type Attempt = <Result>(name: string, work: () => Promise<Result>) => Promise<Result | null>;
 
+export interface WithFailure {
+  /** Returns the error of the last attempt on PostgreSQL; undefined if it has succeeded. */
+  readonly failure: () => unknown;
+}
+
 /**
  * Returns a function that resolves with null after a failure. The same reason is logged only once, and not every few seconds.
  *
@@ -13,21 +18,22 @@ export type Attempt = <Result>(name: string, work: () => Promise<Result>) => Pro
 export function createAttempts(
   log: Pick<Logger, 'warn' | 'info'>,
   texts: { readonly fails: string; readonly works: string },
-): Attempt {
-  const troubles = new Map<string, string>();
-  return async (name, work) => {
+): Attempt & WithFailure {
+  const troubles = new Map<string, unknown>();
+  const attempt: Attempt = async (name, work) => {
     try {
       const result = await work();
       if (troubles.delete(name)) log.info({ name }, texts.works);
       return result;
     } catch (error) {
       const reason = messageOf(error);
-      if (troubles.get(name) !== reason || isDefect(error)) {
+      if (!troubles.has(name) || messageOf(troubles.get(name)) !== reason || isDefect(error)) {
         const fields = error instanceof Fault ? { name, reason } : { name, err: error };
         log.warn(fields, texts.fails);
       }
-      troubles.set(name, reason);
+      troubles.set(name, error);
       return null;
     }
   };
+  return Object.assign(attempt, { failure: () => troubles.get('PostgreSQL') });
 }

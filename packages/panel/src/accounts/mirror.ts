@@ -4,7 +4,7 @@
  */
 import type { Logger } from 'pino';
 import { withTimeLimit } from '../time-limit.ts';
-import { createAttempts } from './attempts.ts';
+import { createAttempts, type WithFailure } from './attempts.ts';
 import { createFileSaver, type SavedList } from './file-saver.ts';
 
 /** The longest time that a request waits for the query. */
@@ -26,7 +26,7 @@ export interface MirroredTable<Row> {
   readonly keyOf: (row: Row) => string;
 }
 
-export interface Mirror<Row> {
+export interface Mirror<Row> extends WithFailure {
   /** Until the database has answered, these are the rows of the file. */
   all(): readonly Row[];
   get(key: string): Row | undefined;
@@ -68,6 +68,7 @@ export function createMirror<Row>(
     all: () => known.rows,
     get: (key) => known.byKey.get(key),
     isRead: () => applied > 0,
+    failure: attempt.failure,
     refresh,
     refreshAfterMiss() {
       nextRefresh ??= pause.then(() => {

@@ -17,10 +17,10 @@ import type { SessionUser } from '../sessions/session.ts';
 import type { RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
 import { LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
 import { withTimeLimit } from '../time-limit.ts';
-import { createAttempts, type Attempt } from './attempts.ts';
+import { createAttempts, type Attempt, type WithFailure } from './attempts.ts';
 import { createFileSaver } from './file-saver.ts';
 
-export interface Revocations {
+export interface Revocations extends WithFailure {
   /**
    * Refuses the session from now on. Also resolves if the revocation cannot be stored anywhere now. `synchronize` tries this
    * again later.
@@ -116,6 +116,7 @@ export function createRevocations(deps: RevocationDeps): Revocations {
 
   return {
     revoke,
+    failure: attempt.failure,
     refresh: async () => void (await exchange(readDatabase())),
     async spend(id, endsAtMs) {
       // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.

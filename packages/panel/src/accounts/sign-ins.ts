@@ -13,7 +13,7 @@ import type { Logger } from 'pino';
 import type { SessionUser } from '../sessions/session.ts';
 import type { SignInFile, SignInStore } from '../ports.ts';
 import { withTimeLimit } from '../time-limit.ts';
-import { createAttempts, type Attempt } from './attempts.ts';
+import { createAttempts, type Attempt, type WithFailure } from './attempts.ts';
 import { createFileSaver } from './file-saver.ts';
 
 /** A list has at most this many sessions. A program may sign in for each of its calls. */
@@ -23,7 +23,7 @@ const STORE_LIMIT_MS = 1_000;
 
 type SessionList = ReplyOf<'listSessions'>;
 
-export interface SignIns {
+export interface SignIns extends WithFailure {
   /** Records a new session. Also resolves if it cannot be stored anywhere now. `synchronize` tries this again. */
   note(signIn: SignIn): Promise<void>;
   /** Only on main: stores the new sessions of a secondary. Faults: READ_ONLY, DATABASE_DOWN. */
@@ -80,6 +80,7 @@ export function createSignIns(deps: SignInsDeps): SignIns {
   }
 
   return {
+    failure: () => (waiting.all().length > 0 ? attempt.failure() : undefined),
     async note(signIn) {
       waiting.add(signIn);
       // The person does not wait for main, which may be lost. The file has the session, and `synchronize` sends it again.

@@ -84,7 +84,7 @@ test('answers that could not be stored are kept, and nothing is sent twice meanw
   await tick();
   await sendings[0]?.answer();
   queue.record.mockRejectedValueOnce(new Fault('DATABASE_DOWN', 'away'));
-  await tick();
+  await expect(tick()).rejects.toThrow('away');
   expect(sendings).toHaveLength(1);
   await tick();
   expect(queue.record).toHaveBeenLastCalledWith([expect.objectContaining({ answers: [ACK] })]);
@@ -106,11 +106,4 @@ test('a bulk change is planned without the usual pauses', async () => {
   queue.backlog.mockResolvedValue({ isOn: true, needsPlan: true, hasDue: false });
   await tick();
   expect(sender.pauseMs(1_000)).toBe(10);
-});
-
-test('a fault that lasts is logged once', async () => {
-  const { queue, warn, tick } = aSender([]);
-  queue.backlog.mockRejectedValue(new Fault('INTERNAL', 'broken'));
-  for (let round = 0; round < 30; round += 1) await tick();
-  expect(warn).toHaveBeenCalledExactlyOnceWith({ reason: 'broken' }, expect.any(String));
 });

@@ -1,6 +1,5 @@
 /** Works through the queue of Disconnect and CoA requests (docs/safety.md#disconnects). A slow router holds up only its own. */
 import { errorFields } from '@proxpanel/contracts/defect';
-import { Fault } from '@proxpanel/contracts/fault';
 import type { CoaAnswer } from '@proxpanel/contracts/radius/coa';
 import type { Batch, CoaQueue, CoaRequest, RouterTarget, SendRequests, SentBatch } from '../coa-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
@@ -8,8 +7,6 @@ import type { ColumnSeal } from '../seal-column.ts';
 /** `off`: no router has the switch on, or this server takes no writes. */
 const PAUSE_MS = { behind: 10, busy: 250, off: 3_000 } as const;
 const PRUNE_INTERVAL_MS = 60_000;
-/** A few faults in a row are normal at a start, and during a role change. */
-const FAULTS_BEFORE_WARNING = 10;
 /** A request that could not start this soon after its check stays queued, and is checked again. */
 const MAX_CHECK_AGE_MS = 3_000;
 /** A process that was frozen must not repeat what it sent before. */
@@ -39,7 +36,6 @@ export function createSender(deps: SenderDeps): Sender {
   const running = new Map<Batch, SentBatch | null>();
   let pace: Pace = 'off';
   let prunedMs = -Infinity;
-  let faults = 0;
 
   const storeAnswers = async (): Promise<void> => {
     const sent = [...running.values()].filter((batch) => batch !== null);
@@ -76,16 +72,9 @@ export function createSender(deps: SenderDeps): Sender {
   return {
     pauseMs: (idleMs) => ({ ...PAUSE_MS, idle: idleMs })[running.size > 0 && pace === 'idle' ? 'busy' : pace],
     async tick(signal) {
-      try {
-        pace = await work(signal);
-        faults = 0;
-      } catch (error) {
-        if (!(error instanceof Fault)) throw error;
-        pace = 'idle';
-        faults += 1;
-        if (faults === FAULTS_BEFORE_WARNING)
-          log.warn({ reason: error.message }, 'processing the Disconnect and CoA queue keeps failing');
-      }
+      // The pace after a failure.
+      pace = 'idle';
+      pace = await work(signal);
     },
   };
 }

@@ -7,14 +7,14 @@ import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { scopesFor } from '@proxpanel/contracts/api/token-scopes';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { AccountList } from '../accounts/account-list.ts';
-import { createAttempts } from '../accounts/attempts.ts';
+import { createAttempts, type WithFailure } from '../accounts/attempts.ts';
 import { createMirror, type MirrorDeps } from '../accounts/mirror.ts';
 import type { Revocations } from '../accounts/revocations.ts';
 import type { TokenStore } from '../ports.ts';
 import type { SessionUser } from '../sessions/session.ts';
 import { DAY_MS, hashToken, makeToken } from './stored-token.ts';
 
-export interface ApiTokens {
+export interface ApiTokens extends WithFailure {
   /** Returns as whom the token acts. Faults: NOT_SIGNED_IN; ADMIN_ONLY outside its scopes. */
   admit(token: string, endpoint: EndpointName): Promise<SessionUser>;
   list(): Promise<ApiToken[]>;
@@ -45,9 +45,11 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
   /** Who revoked the tokens that are not removed yet, for the audit log. */
   const revokers = new Map<string, string>();
 
+  const tokensToRemove = (): StoredToken[] =>
+    mayStore() ? mirror.all().filter(({ id }) => revocations.isSpent(id)) : [];
+
   async function synchronize(): Promise<void> {
-    const revoked = mayStore() ? mirror.all().filter(({ id }) => revocations.isSpent(id)) : [];
-    for (const { id } of revoked)
+    for (const { id } of tokensToRemove())
       await attempt('PostgreSQL', () => store.remove(id, revokers.get(id) ?? 'this server'));
     await mirror.refresh();
     for (const id of revokers.keys()) if (!mirror.all().some((token) => token.id === id)) revokers.delete(id);
@@ -55,6 +57,7 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
 
   return {
     synchronize,
+    failure: () => mirror.failure() ?? (tokensToRemove().length > 0 ? attempt.failure() : undefined),
     async admit(token, endpoint) {
       await deps.accounts.untilFirstRead();
       const tokenHash = hashToken(token);
