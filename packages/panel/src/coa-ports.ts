@@ -66,6 +66,8 @@ export interface CoaQueue {
    */
   take(running: readonly Batch[]): Promise<Batch[]>;
   record(batches: readonly SentBatch[]): Promise<void>;
+  /** Counts the requests that have been due for over a minute, except those of silent routers. Writes nothing. */
+  countOverdue(): Promise<number>;
   /** Deletes what belongs to ended sessions and old changes. */
   prune(): Promise<void>;
 }

@@ -28,6 +28,7 @@ export function connectCoa(cluster: ClusterContext, pool: DatabasePool, seal: Co
   const coa: Task = {
     pauseMs: (intervalMs) => sender.pauseMs(intervalMs),
     tick: (signal) => sender.tick(signal),
+    failure: () => sender.failure(),
     run: (ticks, wake) => ticks().finally(roles.onChange(wake)),
   };
   const watch = createRouterWatch(pool);

@@ -26,6 +26,7 @@ function aSender(sources: readonly string[], open = () => 'secret') {
       Promise.resolve(sources.filter((each) => !busy.some(({ source }) => source === each)).map(batchOf)),
     ),
     record: vi.fn<CoaQueue['record']>(() => Promise.resolve()),
+    countOverdue: vi.fn<CoaQueue['countOverdue']>(() => Promise.resolve(0)),
     prune: () => Promise.resolve(),
   };
   const warn = vi.fn();
@@ -106,4 +107,19 @@ test('a bulk change is planned without the usual pauses', async () => {
   queue.backlog.mockResolvedValue({ isOn: true, needsPlan: true, hasDue: false });
   await tick();
   expect(sender.pauseMs(1_000)).toBe(10);
+});
+
+test('reports each minute in which the overdue requests do not become fewer', async () => {
+  const { world, queue, sender, tick } = aSender([]);
+  const reported: (string | undefined)[] = [];
+  for (const count of [0, 90, 90, 40, 41]) {
+    queue.countOverdue.mockResolvedValue(count);
+    world.bootMs += 60_000;
+    await tick();
+    reported.push(sender.failure()?.message.match(/does not shrink\D+(\d+)/)?.[1]);
+  }
+  expect(reported).toEqual([undefined, '90', '90', undefined, '41']);
+  world.takesWrites = false;
+  await tick();
+  expect(sender.failure()).toBeUndefined();
 });

@@ -1,5 +1,7 @@
 /** Works through the queue of Disconnect and CoA requests (docs/safety.md#disconnects). A slow router holds up only its own. */
 import { errorFields } from '@proxpanel/contracts/defect';
+import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { CoaAnswer } from '@proxpanel/contracts/radius/coa';
 import type { Batch, CoaQueue, CoaRequest, RouterTarget, SendRequests, SentBatch } from '../coa-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
@@ -28,6 +30,8 @@ type Pace = keyof typeof PAUSE_MS | 'idle';
 export interface Sender {
   tick(signal: AbortSignal): Promise<void>;
   pauseMs(idleMs: number): number;
+  /** Returns a new Fault for each minute in which the overdue requests have not become fewer. */
+  failure(): Fault | undefined;
 }
 
 export function createSender(deps: SenderDeps): Sender {
@@ -36,6 +40,7 @@ export function createSender(deps: SenderDeps): Sender {
   const running = new Map<Batch, SentBatch | null>();
   let pace: Pace = 'off';
   let prunedMs = -Infinity;
+  const overdue = watchOverdue(queue);
 
   const storeAnswers = async (): Promise<void> => {
     const sent = [...running.values()].filter((batch) => batch !== null);
@@ -64,6 +69,7 @@ export function createSender(deps: SenderDeps): Sender {
     if (deps.bootMs() - prunedMs >= PRUNE_INTERVAL_MS) {
       prunedMs = deps.bootMs();
       await queue.prune();
+      await overdue.count();
     }
     if (hasMore) return 'behind';
     return hasWork ? 'busy' : 'idle';
@@ -71,11 +77,33 @@ export function createSender(deps: SenderDeps): Sender {
 
   return {
     pauseMs: (idleMs) => ({ ...PAUSE_MS, idle: idleMs })[running.size > 0 && pace === 'idle' ? 'busy' : pace],
+    failure: () => overdue.failure(),
     async tick(signal) {
       // The pace after a failure.
       pace = 'idle';
       pace = await work(signal);
+      if (pace === 'off') overdue.forget();
     },
+  };
+}
+
+/** A change for all sessions rightly takes many minutes. So the sign of a fault is not a long queue, but one that does not shrink. */
+function watchOverdue(queue: CoaQueue): { count(): Promise<void>; forget(): void; failure(): Fault | undefined } {
+  let lastCount = 0;
+  let failure: Fault | undefined;
+  return {
+    async count() {
+      const count = await queue.countOverdue();
+      const why = say('The queue of Disconnect and CoA requests does not shrink. Overdue requests: {count}.', {
+        count,
+      });
+      failure = count > 0 && count >= lastCount ? new Fault('BUSY', why) : undefined;
+      lastCount = count;
+    },
+    forget() {
+      [lastCount, failure] = [0, undefined];
+    },
+    failure: () => failure,
   };
 }
 

@@ -476,6 +476,18 @@ describe('routers that share a CoA address', () => {
 });
 
 describe('routers', () => {
+  test('a request is overdue after a minute, unless its router is silent', async () => {
+    const age = () => sql("UPDATE cluster_coa_queue SET due_at = now() - interval '61 seconds'");
+    await change('service_id = 2');
+    await plan();
+    expect(await queue.countOverdue()).toBe(0);
+    await age();
+    expect(await queue.countOverdue()).toBe(1);
+    await sent(SILENCE);
+    await age();
+    expect(await queue.countOverdue()).toBe(0);
+  });
+
   test('the target is the source address, unless the router overrides it or a narrower entry has the switch off', async () => {
     await start('anna', { id: 'narrower', source: '10.0.0.9' });
     await start('anna', { id: 'unknown', source: '10.7.0.1' });

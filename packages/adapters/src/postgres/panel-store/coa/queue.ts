@@ -10,6 +10,7 @@ import {
   ACCEPT_MARGIN,
   BEGAN_AT,
   CHANGES,
+  describeRoutes,
   describeSessions,
   IS_WANTED,
   ORDER_KINDS,
@@ -33,6 +34,13 @@ const BACKLOG_SQL = `
                                        OR forks IS DISTINCT FROM panel_count_forks()
                    ELSE fingerprint IS NOT NULL END AS "needsPlan"
     FROM cluster_coa_state`;
+
+/** A silent router has an alert of its own. */
+const OVERDUE_SQL = `
+  WITH ${describeRoutes(`SELECT source, count(*) FROM ${QUEUE} WHERE due_at < now() - interval '1 minute' GROUP BY source`)}
+  SELECT coalesce(sum(count), 0)::integer AS count FROM routes WHERE NOT EXISTS (
+    SELECT FROM cluster_coa_targets
+     WHERE (router_id, address, port) = (routes.router_id, routes.address, routes.port) AND silent_since IS NOT NULL)`;
 
 const EMPTY_SQL = `
   DELETE FROM ${CHANGES}; DELETE FROM ${QUEUE};
@@ -74,6 +82,7 @@ export function createCoaQueue(panel: DatabasePool): CoaQueue {
     plan: () => inQueueTransaction(panel, plan),
     take: (running) => inQueueTransaction(panel, (session) => takeRequests(session, running)),
     record: (batches) => inQueueTransaction(panel, (session) => recordAnswers(session, batches)),
+    countOverdue: async () => onlyRow(await panel.query<{ count: number }>(OVERDUE_SQL)).count,
     async prune() {
       await inQueueTransaction(panel, (session) => session.query(`SET LOCAL enable_seqscan = on; ${PRUNE_SQL}`));
     },
