@@ -125,6 +125,7 @@ test('it starts without Redis, says so once, and finds it when it comes', async 
   await using main = await openAdapter(redis, {});
   const view = await main.adapter.look();
   expect(view).toMatchObject({ state: 'down', sentence: expect.stringContaining('ECONNREFUSED') });
+  expect(view.isRunning).toBeUndefined();
   await expect(main.adapter.ensureReplicationUsers()).rejects.toMatchObject({ code: 'REDIS_DOWN' });
   await main.adapter.pushMetric(1, point(0, 5));
   expect(await main.adapter.readMetrics(1)).toEqual([point(0, 5)]);
@@ -139,12 +140,30 @@ test('it starts without Redis, says so once, and finds it when it comes', async 
   expect(warnings.length).toBeLessThan(5);
 });
 
+test('tells a Redis that refuses the password from one that does not run', async () => {
+  await using redis = await startRedis();
+  await redis.command('CONFIG', 'SET', 'requirepass', 'another-password');
+  await using main = await openAdapter(redis, {});
+  const refusal = { state: 'down', isRunning: true, sentence: expect.stringMatching(/WRONGPASS|NOAUTH/) };
+  expect(await main.adapter.look()).toMatchObject(refusal);
+  await redis.kill();
+  const view = await waitFor(() => main.adapter.look(), {
+    describe: 'its loss',
+    until: ({ sentence }) => sentence.includes('ECONNREFUSED'),
+  });
+  expect(view.isRunning).toBeUndefined();
+});
+
 test('a Redis that hangs costs one time-out, and is found when it answers again', async () => {
   await using redis = await startRedis();
   await using main = await openAdapter(redis, {});
   await main.adapter.look();
   await redis.command('CLIENT', 'PAUSE', '8000', 'ALL');
-  expect(await main.adapter.look()).toMatchObject({ state: 'down', sentence: expect.stringContaining('INFO') });
+  expect(await main.adapter.look()).toMatchObject({
+    state: 'down',
+    isRunning: true,
+    sentence: expect.stringContaining('INFO'),
+  });
   await waitFor(() => main.adapter.look(), { describe: 'its return', until: ({ state }) => state === 'main' });
 }, 60_000);
 

@@ -66,7 +66,7 @@ export function createRedisAdapter(parts: RedisAdapterParts): RedisPort & { clos
       view = viewOf(info, alert);
     } catch (error) {
       if (!(error instanceof Fault)) throw error;
-      view = downView(error.message);
+      view = { ...downView(error.message), ...(connection.isRunning() && { isRunning: true }) };
     }
     return view;
   }

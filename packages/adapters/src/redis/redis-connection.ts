@@ -9,6 +9,8 @@ import { Fault, messageOf } from '@proxpanel/contracts/fault';
 export const REDIS_TIMEOUT_MS = 5_000;
 const LONGEST_PAUSE_MS = 2_000;
 const TIMED_OUT = 'Command timed out';
+/** With docker, a stopped container also loses its name and its address. */
+const NOBODY_LISTENS = /\b(ECONNREFUSED|ECONNRESET|EPIPE|ENOENT|ENOTFOUND|EAI_AGAIN|EHOSTUNREACH)\b/;
 
 export interface RedisConnection {
   /**
@@ -16,6 +18,8 @@ export interface RedisConnection {
    * refuses the command. Their sentences contain no arguments, because some arguments are passwords.
    */
   send(name: string, ...args: (string | number)[]): Promise<unknown>;
+  /** After a failed command: whether Redis runs all the same. It may refuse the login, hang, or load its data. */
+  isRunning(): boolean;
   close(): void;
 }
 
@@ -77,6 +81,10 @@ export function connectToRedis(
         }
         throw faultOf(error, name);
       }
+    },
+    isRunning() {
+      if (client.status === 'ready' || client.status === 'connect') return true;
+      return lastFault === null ? hangs : !NOBODY_LISTENS.test(lastFault);
     },
     close: () => {
       client.disconnect();

@@ -207,6 +207,8 @@ export interface RedisView extends Sentence {
   readonly state: RedisState;
   /** The panel has just started. Its `down` says nothing about Redis. */
   readonly isUnasked?: true;
+  /** Redis runs, but counts as `down`, because the panel cannot use it. The sentence says why. */
+  readonly isRunning?: true;
   /** Such as "Redis 7.0.15". Missing while it is down. */
   readonly software?: string;
   readonly linkUp: boolean | null;

@@ -122,6 +122,32 @@ test('a Redis that the panel has not asked yet is not said to be down', () => {
   expect(verdictWith({})).toContain('Redis does not run');
 });
 
+test('a Redis that refuses the password is not said to be stopped', () => {
+  const { context } = seenByMain();
+  const view = { state: 'down', alert: null, isRunning: true, sentence: 'WRONGPASS.' };
+  Object.assign(context, { redis: { view: () => view } });
+  expect(readVerdict(context)).toMatchObject({
+    code: 'redis_down',
+    sentence: expect.stringContaining('panel cannot use its Redis'),
+    consequence: 'WRONGPASS. Check Redis and REDIS_URL.',
+    params: { command: null },
+  });
+});
+
+test.each([
+  [false, /panel cannot use its PostgreSQL/, /^The login was refused\. If you cannot fix that/],
+  [true, /PostgreSQL does not run/, /^Start it again/],
+])('says that PostgreSQL does not run only if its port is closed: %s', (refused, sentence, consequence) => {
+  const { context } = seenByMain();
+  const view = { ...context.database.view(), state: 'down', refused, sentence: 'The login was refused.' };
+  Object.assign(context.database, { view: () => view });
+  expect(readVerdict(context)).toMatchObject({
+    code: 'database_down',
+    sentence: expect.stringMatching(sentence),
+    consequence: expect.stringMatching(consequence),
+  });
+});
+
 test('main warns again of a secondary that has streamed since its shutdown, although its panel is not heard', () => {
   const automatic = [{ code: 'not_caught_up', sentence: 'It was shut down.' }];
   const main = seenByMain([{ is_staying_up: false, blocks: { automatic, hand_over: [], planned: [] } }]);

@@ -2,6 +2,7 @@
  * Collects the facts for the verdict, the headline of the page (docs/verdict.md): what the panel's loop last saw and
  * decided, and the reasons against a failover. Reads only what is in memory and in node.json.
  */
+import { inTurn } from '@proxpanel/contracts/messages/say';
 import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/off-or-paused';
 import { silenceOf } from '@proxpanel/failover/decision/silence';
 import type {
@@ -49,14 +50,17 @@ import { isAutoRejoining } from '../replication/auto-rejoin.ts';
 export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['restart']): VerdictFacts {
   const { membership } = context.nodeFile.get();
   const ended = readEnd(context);
-  const { state } = context.database.view();
+  const database = context.database.view();
+  const { state } = database;
   const { commands } = context.own;
   const redis = context.redis.view();
   const general = {
     databaseState: state,
+    databaseFault: state === 'down' && !database.refused ? inTurn(database) : undefined,
     startCommand: state === 'down' ? `${commands.restart_postgres}; ${commands.postgres_log}` : null,
     redis: {
       isDown: redis.state === 'down' && redis.isUnasked !== true,
+      fault: redis.isRunning === true ? inTurn(redis) : undefined,
       alert: redis.alert,
       start: commands.restart_redis,
     },

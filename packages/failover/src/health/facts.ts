@@ -61,7 +61,15 @@ export interface VerdictFacts {
   readonly arbiter: ArbiterVerdictFacts | null;
   readonly durability: 'async' | 'sync' | 'degraded' | 'stalled' | 'unknown';
   /** `start`: the command that starts this server's Redis. null: not known. */
-  readonly redis: { readonly isDown: boolean; readonly alert: Phrase | null; readonly start?: string | null };
+  /** Why this server's PostgreSQL counts as down, although it may run: it refuses the login, for example. */
+  readonly databaseFault?: Sentence | undefined;
+  readonly redis: {
+    readonly isDown: boolean;
+    /** The same for a Redis that runs. */
+    readonly fault?: Sentence | undefined;
+    readonly alert: Phrase | null;
+    readonly start?: string | null;
+  };
   /**
    * Set if changed settings of PostgreSQL need a restart. `command` is the command for this restart; null if it is not
    * known.

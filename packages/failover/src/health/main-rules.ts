@@ -371,13 +371,28 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
       const { mainsDatabase, main, copies, self, role } = facts;
       if (mainsDatabase !== 'down' || isRunning(facts)) return null;
       const other = role === 'main' ? (copies[0]?.name ?? null) : self;
-      return { main, other, is_here: role === 'main' ? 1 : 0, start: sayStart(facts) };
+      const fault = role === 'secondary' ? null : (facts.databaseFault ?? null);
+      return { main, other, fault, is_here: role === 'main' ? 1 : 0, start: sayStart(facts) };
     },
-    words: ({ main, other, is_here: isHere, start }) => [
-      say("{main}'s PostgreSQL does not run: nobody can save.", { main }),
-      inTurn(sayRemedyOfDatabase(isHere, other), isHere === 1 ? start : null),
-    ],
-    brief: ({ main }) => ({ effect: sayNoWrites(main), action: sayStartPostgres(main) }),
+    words: ({ main, other, fault, is_here: isHere, start }) =>
+      fault === null
+        ? [
+            say("{main}'s PostgreSQL does not run: nobody can save.", { main }),
+            inTurn(sayRemedyOfDatabase(isHere, other), isHere === 1 ? start : null),
+          ]
+        : [
+            say("{main}'s panel cannot use its PostgreSQL: nobody can save.", { main }),
+            inTurn(
+              fault,
+              other === null
+                ? null
+                : say('If you cannot fix that and {other} has not taken over, promote {other} on its page.', { other }),
+            ),
+          ],
+    brief: ({ main }, { params }) => ({
+      effect: sayNoWrites(main),
+      action: params['fault'] == null ? sayStartPostgres(main) : sayCheck(main),
+    }),
   }),
 ];
 

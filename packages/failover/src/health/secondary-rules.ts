@@ -257,19 +257,29 @@ const behind: readonly VerdictRow[] = [
     when: (facts) => {
       const { role, databaseState, copies, self, main } = facts;
       if (role !== 'secondary' || databaseState !== 'down' || copies[0]?.joining !== null) return null;
-      return { self, main, start: sayStart(facts), is_full: Number(facts.readiness?.isOutOfRoom === true) };
+      const isFull = facts.readiness?.isOutOfRoom === true;
+      return { self, main, fault: facts.databaseFault ?? null, start: sayStart(facts), is_full: Number(isFull) };
     },
-    words: (params) =>
-      params.is_full === 1
-        ? [say("{self}'s disk is full, so it receives nothing of what {main} writes.", params), sayNoRoom('data')]
-        : [
-            say("{self}'s PostgreSQL does not run, so it receives nothing of what {main} writes.", params),
-            inTurn(say('Start it again; its log says why it ended.'), params.start),
-          ],
-    brief: ({ self }, { params }) => ({
-      effect: say('{name} cannot take over.', { name: self }),
-      action: params['is_full'] === 1 ? say('Free some space.') : sayStartPostgres(self),
-    }),
+    words: ({ self, main, fault, start, is_full: isFull }) => {
+      if (isFull === 1)
+        return [
+          say("{self}'s disk is full, so it receives nothing of what {main} writes.", { self, main }),
+          sayNoRoom('data'),
+        ];
+      if (fault !== null)
+        return [say("{self}'s panel cannot use its PostgreSQL, so it cannot take over.", { self }), fault];
+      return [
+        say("{self}'s PostgreSQL does not run, so it receives nothing of what {main} writes.", { self, main }),
+        inTurn(say('Start it again; its log says why it ended.'), start),
+      ];
+    },
+    brief: ({ self }, { params }) => {
+      const repair = params['fault'] == null ? sayStartPostgres(self) : sayCheck(self);
+      return {
+        effect: say('{name} cannot take over.', { name: self }),
+        action: params['is_full'] === 1 ? say('Free some space.') : repair,
+      };
+    },
   }),
   row({
     code: 'wal_fills_disk',

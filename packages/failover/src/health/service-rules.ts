@@ -99,16 +99,22 @@ export const ROWS_OF_SERVICES: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'rest',
     act: null,
-    when: ({ redis, self }) => (redis.isDown ? { self, command: redis.start ?? null } : null),
-    words: (params) => [
-      say("{self}'s Redis does not run: sessions and caches are missing, and the database works.", params),
-      params.command === null
-        ? say('Start it again; its log says why it ended.')
-        : inTurn(
-            say('The command starts it again, and shows its log.'),
-            say('Run: {command}', { command: params.command }),
-          ),
-    ],
+    when: ({ redis: { isDown, fault = null, start = null }, self }) =>
+      isDown ? { self, fault, command: fault === null ? start : null } : null,
+    words: ({ self, fault, command }) =>
+      fault === null
+        ? [
+            say("{self}'s Redis does not run: sessions and caches are missing, and the database works.", { self }),
+            command === null
+              ? say('Start it again; its log says why it ended.')
+              : inTurn(say('The command starts it again, and shows its log.'), say('Run: {command}', { command })),
+          ]
+        : [
+            say("{self}'s panel cannot use its Redis: sessions and caches are missing, and the database works.", {
+              self,
+            }),
+            inTurn(fault, say('Check Redis and REDIS_URL.')),
+          ],
     brief: seeDetails,
   }),
   row({
