@@ -4,12 +4,16 @@ import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { say } from '@proxpanel/contracts/messages/say';
 import { expect, test } from 'vitest';
 import { whatBlocksHere } from '../observing/what-blocks-here.ts';
+import { changeMembership } from '../state/change-membership.ts';
+import { currentOperation } from '../status/read-change.ts';
 import { afterLossOfMain } from '../testing/lost-main.ts';
 import type { recordingLog } from '../testing/node-file.ts';
+import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { failOver, promoteSecondary, promotionRun } from './fail-over.ts';
 import { promotionSteps } from './promotion-steps.ts';
 
 const PROMOTION = { term: 2, timeline: 2, fork_lsn: '0/3000000', node_id: 2 };
+const LEASE_OF_THIRD = { nodeId: 3, term: 2, ttlMs: 10_000, grantedTtlMs: 10_000, leaseId: '8' };
 
 /** Returns the calls that change something outside this panel. */
 function changesIn(calls: readonly string[]): string[] {
@@ -157,6 +161,33 @@ test('a promotion that fails gives the lease back, and says at which step it fai
     details: { operation_id: failed?.id, step: 'prepare_candidate' },
   });
   expect(context.lock.running()).toBeNull();
+});
+
+test.each([
+  ['before its check', 'check'],
+  ['after its check', 'take_lease'],
+])('a secondary reports no failed role change if another has taken the lease %s', async (_, step) => {
+  await using server = await afterLossOfMain();
+  const { context, clock, outside, operations } = server;
+  outside.arbiter = arbiterWith({}, { main: LEASE_OF_THIRD, term: 2, memberNodeIds: [1, 2, 3] });
+  if (step === 'check') await server.look();
+  await failOver(context, say('Main is lost.'), 62);
+  await clock.runFor(10_000);
+  expect([...operations.values()][0]?.phases).toContainEqual(expect.objectContaining({ name: step, state: 'failed' }));
+  expect(currentOperation(context)).toBeNull();
+});
+
+test('a failover that has failed by itself is reported until another server is main', async () => {
+  const prepareCandidate = () => {
+    throw new Fault('DATABASE_DOWN', 'PostgreSQL was killed.');
+  };
+  await using server = await afterLossOfMain({ replication: { prepareCandidate } });
+  const { context, clock } = server;
+  await failOver(context, say('Main is lost.'), 62);
+  await clock.runFor(10_000);
+  expect(currentOperation(context)).toMatchObject({ state: 'failed' });
+  await changeMembership(context, (now) => ({ ...now, main_node_id: 3, term: now.term + 1 }));
+  expect(currentOperation(context)).toBeNull();
 });
 
 test('a takeover that keeps failing records its start once, and each new cause once', async () => {

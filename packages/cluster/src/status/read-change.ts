@@ -16,6 +16,7 @@ import {
 import type { Membership } from '../ports/node-file.ts';
 import { otherPeers, peerById, targetOf } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
+import { hasGivenWay } from '../promotion/replaced-main.ts';
 import type { StatusContext } from './context.ts';
 
 const ASK_LIMIT_MS = 2_000;
@@ -37,8 +38,9 @@ const otherSide: Readonly<Record<Side, Side>> = { main: 'candidate', candidate: 
  * Returns the running role change, or the last operation of this server. The candidate begins its own operation only
  * when main's writes have ended. Until then, this function returns main's operation there, if main has sent it.
  */
-export function currentOperation({ memory }: StatusContext): Operation | null {
-  const { operation, handover, heardParts } = memory;
+export function currentOperation({ memory, nodeFile }: StatusContext): Operation | null {
+  const { handover, heardParts } = memory;
+  const operation = hasGivenWay(memory.operation, nodeFile.get().membership) ? null : memory.operation;
   if (operation?.state === 'running' || handover.preparedId === null) return operation;
   // After the grant, this server's own records are newer than what main has sent.
   if (handover.grantedId === handover.preparedId) return operation;
