@@ -121,3 +121,18 @@ test('safety.md#cannot-save: a main that a checkpoint crashes on its full disk h
   await expect(main.postgres.query('CHECKPOINT')).rejects.toThrow(/terminat|closed|ECONNRESET/i);
   await expectOldMainToFollow(main, secondary);
 });
+
+test('safety.md#cannot-save: no invoice numbers are skipped if the old main has room for its recovery', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  const panel = panelOf(pair, main);
+  await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
+  const readBlock = (server: TestServer) =>
+    server.postgres.query('SELECT last_value / 100000 AS block FROM invoices_id_seq');
+  const before = await readBlock(main);
+  const { directory } = diskOf(main);
+  const { bavail, bsize } = await statfs(directory);
+  // Leave less than the 1 MiB that the probe needs.
+  await runChecked(['fallocate', '-l', String(bavail * bsize - 900_000), join(directory, 'filler')]);
+  await expectOldMainToFollow(main, secondary);
+  expect(await readBlock(secondary)).toEqual(before);
+});

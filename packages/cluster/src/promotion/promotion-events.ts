@@ -34,6 +34,7 @@ export function eventsOf(
     reason: cause.reason,
     ...(cause.goes_back === true ? { goes_back: true } : {}),
     ...(wasHandedOver === true ? { was_handed_over: true } : {}),
+    ...(context.memory.handover.hasAllWalId === cause.id ? { has_all_wal: true } : {}),
     ...(cause.replaces?.was_sync === true ? { was_sync: true } : {}),
   };
   const base = { actor: cause.actor, nodeId, details } as const;

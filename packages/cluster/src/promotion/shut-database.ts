@@ -23,13 +23,15 @@ const READ_LIMIT_MS = 10_000;
 export const shutDatabase: RunStep<PromotionContext> = async (context, operation, signal) => {
   const shut = await shutBy(context, requireHandover(context, 'main', operation.id), signal);
   const lastLsn = formatLsn(shut.lsn);
-  context.memory.handover.end = { operationId: operation.id, lastLsn, isCheckpoint: shut.isCheckpoint };
+  const { isCheckpoint, isProvenEnd } = shut;
+  context.memory.handover.end = { operationId: operation.id, lastLsn, isCheckpoint, isProvenEnd };
   return { detail: inTurn(shut, say('Its WAL ends at {last_lsn}.', { last_lsn: lastLsn })) };
 };
 
 interface Shut extends Sentence {
   readonly lsn: bigint;
   readonly isCheckpoint: boolean;
+  readonly isProvenEnd?: true;
 }
 
 async function shutBy(context: PromotionContext, handover: MainsHandover, signal: AbortSignal): Promise<Shut> {

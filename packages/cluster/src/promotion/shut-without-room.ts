@@ -10,7 +10,8 @@ import { deliverWal } from './deliver-wal.ts';
 const WATCH_MS = 250;
 
 /**
- * Fences main, and returns the LSN that the candidate must reach.
+ * Fences main, and returns the LSN that the candidate must reach. That is the proven end of its WAL only if PostgreSQL has
+ * reported it in recovery. Otherwise a client may have committed between the last delivery and the fence.
  *
  * @throws Fault BLOCKED if the candidate gets no WAL, and main is not shut then; DATABASE_DOWN if PostgreSQL ends before that.
  */
@@ -18,7 +19,7 @@ export async function shutWithoutRoom(
   context: PromotionContext,
   candidateNodeId: number,
   stepSignal: AbortSignal,
-): Promise<Sentence & { readonly lsn: bigint }> {
+): Promise<Sentence & { readonly lsn: bigint; readonly isProvenEnd?: true }> {
   const { replication, database } = context;
   const done = new AbortController();
   const signal = AbortSignal.any([stepSignal, done.signal]);
@@ -37,7 +38,8 @@ export async function shutWithoutRoom(
         await fenceDatabase(context, signal);
       });
     }
-    return { lsn: await untilAborted(signal, replication.endOfWal(signal)), ...say('PostgreSQL is in recovery.') };
+    const lsn = await untilAborted(signal, replication.endOfWal(signal));
+    return { lsn, isProvenEnd: true, ...say('PostgreSQL is in recovery.') };
   } catch (error) {
     if (delivered.lsn === undefined || !done.signal.aborted) throw error;
     await waitForLastProcess(context, stepSignal);

@@ -16,7 +16,8 @@ export async function skipInvoiceNumbers(
     // Only the record says whether another server was main before, and a repeated call finds it too.
     const { events } = await rows.listEvents({ type: 'failover_completed', limit: NEWEST_FAILOVERS });
     const failover = events.find(({ details }) => details['promotion_id'] === id);
-    if (failover === undefined || failover.details['was_sync'] === true) return;
+    if (failover === undefined) return;
+    if (failover.details['was_sync'] === true || failover.details['has_all_wal'] === true) return;
     if ((await rows.readConfig())?.settings.skip_invoice_numbers === false) return;
     await rows.skipInvoiceNumbers(id, SKIPPED_NUMBERS);
   } catch (error) {

@@ -179,6 +179,8 @@ interface HandoverMemory {
   grantedId: string | null;
   /** Candidate: from that grant, if main shuts down. */
   departingStartId?: string | undefined;
+  /** Candidate: the operation whose grant says that this server has all of main's WAL. */
+  hasAllWalId?: string;
   /** Candidate: it is writing the state `discarded` of this operation to disk. */
   discardingId: string | null;
   /**
@@ -196,7 +198,13 @@ interface HandoverMemory {
    * Main: the end of its WAL. Main gives the grant only to a candidate that has all WAL up to there. node.json need not
    * contain this value: if main restarts before the grant, main rolls the change back.
    */
-  end: { readonly operationId: string; readonly lastLsn: string; readonly isCheckpoint: boolean } | null;
+  end: {
+    readonly operationId: string;
+    readonly lastLsn: string;
+    readonly isCheckpoint: boolean;
+    /** On a full disk: PostgreSQL has reported this end in recovery. */
+    readonly isProvenEnd?: true | undefined;
+  } | null;
   /**
    * Main: the operation whose grant has run out, and that main cannot revoke by itself. The candidate does not answer, or
    * the arbiter does not give the lease back. Only an admin can decide what to do.

@@ -40,7 +40,15 @@ export async function answerGrant(
     return refused(reason);
   }
   const departs = isDeparting(context) && context.nodeFile.get().membership?.must_catch_up === 'as_former_main';
-  const granted = { granted: true, valid_ms: GRANT_VALID_MS, reason: null };
+  // If main knows its end, it grants only to a candidate that has replayed it.
+  const { end } = context.memory.handover;
+  const hasAllWal = end?.operationId === body.operation_id && end.isProvenEnd === true;
+  const granted: GrantReply = {
+    granted: true,
+    valid_ms: GRANT_VALID_MS,
+    reason: null,
+    ...(hasAllWal && { has_all_wal: true }),
+  };
   return departs ? { ...granted, departing_start_id: context.own.startId } : granted;
 }
 

@@ -207,6 +207,7 @@ async function askUntilAnswered(
       const options = { timeoutMs: GRANT_TIMEOUT_MS, signal };
       const { body: reply } = await context.peers.call('grant', targetOf(membership, main), body, options);
       context.memory.handover.departingStartId = reply.departing_start_id;
+      if (reply.has_all_wal === true) context.memory.handover.hasAllWalId = operation.id;
       if (reply.granted) return;
       throw new Fault('GRANT_REFUSED', inTurn(say('Main refuses:'), reply.reason ?? say('It does not say why.')));
     } catch (error) {

@@ -1,5 +1,6 @@
 /** Role changes from a main whose disk is full (docs/safety.md#cannot-save). */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { noRoomOf, watchRoom } from '../observing/watch-room.ts';
 import { ownReadiness } from '../readiness/read-readiness.ts';
 import { lastOperation, twoServersInMemory } from '../testing/two-servers.ts';
@@ -88,6 +89,28 @@ test('if the fence ends PostgreSQL, the candidate takes over once its last proce
   living = 0;
   await main.clock.runFor(10_000);
   expect([lastOperation(main)?.state, second.context.roles.view().writesAllowed]).toEqual(['completed', true]);
+});
+
+test.each([
+  ['reports its end in recovery', false, 0],
+  ['ends at the fence', true, 1],
+])('skips invoice numbers only if a commit may be missing: PostgreSQL %s', async (_, ends, skips) => {
+  await using two = await aFullMain();
+  const { main, second, copied } = two;
+  const skipInvoiceNumbers = vi.fn(() => Promise.resolve());
+  const listEvents = ({ type }: { type: string }) =>
+    Promise.resolve({ events: copied.events.filter((event) => event.type === type) });
+  Object.assign(second.context.rows, { listEvents, skipInvoiceNumbers });
+  copied.config = { ...copied.config, settings: defaultClusterSettings };
+  Object.assign(main.context.postgresControl, { livingProcesses: async () => 0 });
+  if (ends) main.takesMs['replication.endOfWal'] = Infinity;
+  await handOver(main.context, 2, why, true);
+  await main.clock.runFor(1_000);
+  if (ends) Object.assign(main.outside.database, { state: 'down', refused: true });
+  await main.clock.runFor(10_000);
+  expect(skipInvoiceNumbers).toHaveBeenCalledTimes(skips);
+  // The pause after a failover begins in both cases.
+  expect(second.context.nodeFile.get().membership?.last_failover).toMatchObject({ acknowledged: false });
 });
 
 test('a switchover is rolled back, and holds no lock, if PostgreSQL ends before its WAL has arrived', async () => {

@@ -157,6 +157,8 @@ export const grantReplySchema = z.object({
   reason: z.string().nullable(),
   /** Main shuts down, and will not take over by itself before it has caught up. The start id of its panel. */
   departing_start_id: z.string().optional(),
+  /** Main's PostgreSQL has reported the end of its WAL in recovery, and the candidate has replayed it. So nothing is lost. */
+  has_all_wal: z.literal(true).optional(),
 });
 /**
  * Ends an operation without a promotion. Main sends it to the candidate, which must confirm two things: it has not used the
