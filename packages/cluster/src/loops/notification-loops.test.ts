@@ -248,11 +248,11 @@ test('people get late warnings and their ends as one message, and a lasting warn
   one.outside.result = DOWN;
   one.see(condition('radius_off'), condition('redis_down'));
   await sentIn(MINUTE);
-  one.see(DISK);
+  one.see({ ...DISK, sentence: 'The disk is 100 % full.' });
   await sentIn(MINUTE);
   one.outside.result = UP;
   expect(await sentIn(5 * MINUTE)).toEqual([
     expect.stringMatching(/^1 Earlier:/),
-    expect.stringMatching(/^1 A disk is filling up. \(As of /),
+    expect.stringMatching(/^1 The disk is 100 % full. \(As of /),
   ]);
 });

@@ -42,7 +42,7 @@ export const ROWS_OF_DISKS: readonly VerdictRow[] = [
     ignoresPause: true,
     isRisk: true,
     when: ({ disks, nodes }) => [...ownDisks(disks), ...nodes.map(diskOfPeer)],
-    brief: () => ({ effect: say('A disk is filling up.'), action: say('Free some space.') }),
+    brief: () => ({ action: say('Free some space.') }),
   }),
   check({
     code: 'slot_released',
