@@ -8,7 +8,7 @@ import { setChecksums } from '@proxpanel/testbed/data-checksums';
 import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from '../support/command-line.ts';
-import { emptyWalFiles, overwritePage } from '../support/damage.ts';
+import { deleteFile, emptyWalFiles, overwritePage } from '../support/damage.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -87,6 +87,27 @@ test(
     expect(await eventTypesOf(one)).toEqual(
       expect.arrayContaining(['damage_found', 'damage_dismissed', 'clone_requested']),
     );
+  },
+  LIMIT_MS,
+);
+
+test(
+  'a missing file ends "Protected" on both servers, and a main without it can switch over',
+  async () => {
+    await using pair = await makePair({ environment: AUTOMATIC });
+    const { one, other, onePanel, otherPanel } = pair;
+    await addSubscriber(onePanel, 'first');
+    await deleteFile(one, other, 'subscribers');
+    for (const status of await bothShow(pair, 'data_damaged')) {
+      expect(codesOf(status)).not.toContain('protected');
+      expect(status.nodes[1]?.damage?.message).toContain('No such file');
+    }
+    await waitUntilSettled(pair);
+    expectRefusal(await askToPromote(otherPanel, { mode: 'switchover' }), 'CONFIRMATION_NEEDED');
+    await promote(otherPanel, { mode: 'switchover', confirm: nameOfOther(pair) });
+    await waitUntilSettled(pair);
+    expect(await promote(onePanel, { mode: 'switchover', confirm: undefined })).toMatchObject({ state: 'completed' });
+    expect(await subscribersOf(one)).toEqual(['first']);
   },
   LIMIT_MS,
 );

@@ -1,11 +1,29 @@
 /** Damages the files of a test's PostgreSQL, as a bad disk does. */
-import { open, readdir, truncate } from 'node:fs/promises';
+import { open, readdir, rm, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 
-/** Overwrites the first page of a table. PostgreSQL restarts, because it has the page in memory. */
-export async function overwritePage(main: TestServer, { postgres }: TestServer, table: string): Promise<void> {
+/** Overwrites the first page of a table. */
+export function overwritePage(main: TestServer, secondary: TestServer, table: string): Promise<void> {
+  return changeFile(main, secondary, table, async (path) => {
+    await using handle = await open(path, 'r+');
+    await handle.write(Buffer.alloc(8_192, 0xab));
+  });
+}
+
+/** Deletes the file of a table, as `fsck` may. */
+export function deleteFile(main: TestServer, secondary: TestServer, table: string): Promise<void> {
+  return changeFile(main, secondary, table, rm);
+}
+
+/** PostgreSQL restarts, because it has the file's pages in memory. */
+async function changeFile(
+  main: TestServer,
+  { postgres }: TestServer,
+  table: string,
+  change: (path: string) => Promise<void>,
+): Promise<void> {
   // A replay from an earlier checkpoint would repair the page.
   await main.postgres.query(`VACUUM FREEZE ${table}`);
   await main.postgres.query('CHECKPOINT');
@@ -17,10 +35,7 @@ export async function overwritePage(main: TestServer, { postgres }: TestServer, 
     until: (rows) => rows.length === 1,
   });
   await postgres.stop();
-  {
-    await using handle = await open(join(postgres.dataDirectory, String(file?.path)), 'r+');
-    await handle.write(Buffer.alloc(8_192, 0xab));
-  }
+  await change(join(postgres.dataDirectory, String(file?.path)));
   await postgres.start();
 }
 

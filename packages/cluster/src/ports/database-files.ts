@@ -13,8 +13,8 @@ export interface DatabaseFiles {
 }
 
 export interface DatabaseFilesPort {
-  /** Returns the last corruption error of the panel's own statements, once. */
+  /** Returns the last damage that the panel's own statements have met, once. */
   takeCorruption(): Damage | null;
-  /** Throws the faults of the database. */
+  /** Also tries the file of each table and index, for `takeCorruption`. Throws the faults of the database. */
   inspectFiles(): Promise<DatabaseFiles>;
 }

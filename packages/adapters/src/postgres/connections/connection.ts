@@ -6,6 +6,7 @@
 import { parseIntoClientConfig } from 'pg-connection-string';
 import type { Login } from '@proxpanel/contracts/cluster/peer';
 import type { AdapterClock, LogPort, NodeFilePort } from '@proxpanel/cluster/ports/ports';
+import { DamageFinder } from './damage-finder.ts';
 import { createDatabasePool, type DatabasePool, type Target } from './pool.ts';
 
 /** The panel's own role if PANEL_DATABASE_URL names none. It is no superuser and owns nothing. */
@@ -32,6 +33,8 @@ export interface Connections {
   readonly panel: DatabasePool;
   /** One superuser connection that stays open, because no new one can be made while the disk hangs. */
   readonly diskProbe: DatabasePool;
+  /** Sees the errors of all three pools. */
+  readonly damage: DamageFinder;
   /** Logins of the superuser pool, for code that makes its own connection. */
   readonly clusterTargets: () => readonly Target[];
   readonly panelTargets: () => readonly Target[];
@@ -66,7 +69,8 @@ export function createConnections(options: ConnectionOptions): Connections {
   };
   let suspended = false;
   const isSuspended = (): boolean => suspended;
-  const common = { isSuspended, clock, log };
+  const damage = new DamageFinder(clock);
+  const common = { isSuspended, clock, log, onError: (error: unknown) => damage.note(error) };
   const superuser = {
     applicationName: 'proxpanel-cluster',
     targets: clusterTargets,
@@ -90,6 +94,7 @@ export function createConnections(options: ConnectionOptions): Connections {
   });
   return {
     ...pools,
+    damage,
     clusterTargets,
     panelTargets,
     givenPanelRole: panel?.user ?? null,

@@ -114,13 +114,14 @@ class Watch implements DatabaseWatch {
   }
 
   takeCorruption(): Damage | null {
-    const { cluster, panel } = this.#options.connections;
-    const [ofCluster, ofPanel] = [cluster.takeCorruption(), panel.takeCorruption()];
-    return ofCluster ?? ofPanel;
+    return this.#options.connections.damage.take();
   }
 
-  inspectFiles(): Promise<DatabaseFiles> {
-    return inspectFiles(this.#options.connections.cluster);
+  async inspectFiles(): Promise<DatabaseFiles> {
+    const { cluster, damage } = this.#options.connections;
+    const files = await inspectFiles(cluster);
+    await damage.tryFiles(cluster);
+    return files;
   }
 
   async suspendConnections(): Promise<() => void> {

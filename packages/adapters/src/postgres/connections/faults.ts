@@ -16,15 +16,25 @@ export function isLoginRefused(error: unknown): boolean {
   return state === '28P01' || state === '28000';
 }
 
-/** The file of a temporary table or of its index, such as `base/5/t3_16384`. */
-const TEMPORARY_RELATION = /\/t\d+_\d+/;
-
-/** Returns true for `data_corrupted`, `index_corrupted`, and an `io_error` in the file of a table or an index. */
+/** Returns true for `data_corrupted` and `index_corrupted`. */
 export function isCorruption(error: unknown): boolean {
-  if (!(error instanceof pg.DatabaseError)) return false;
-  if (error.code === 'XX001' || error.code === 'XX002') return true;
-  // The message may be translated. But the error names its source file, and md.c handles the files of relations and no others.
-  return error.code === '58030' && error.file === 'md.c' && !TEMPORARY_RELATION.test(error.message);
+  const state = sqlState(error);
+  return state === 'XX001' || state === 'XX002';
+}
+
+/** Such as `base/5/16384_fsm.1`. The file of a temporary table begins with `t`, and does not match. */
+const RELATION_FILE = /(?:base\/\d+|global|pg_tblspc\/\d+\/\w+\/\d+)\/\d+(?:_[a-z]+)?(?:\.\d+)?/;
+
+/**
+ * Returns the path of the table's or index's file that PostgreSQL could not use. null: any other error, or a lack of room,
+ * memory or descriptors. The SQLSTATE only mirrors `errno`, and the message may be translated, so neither can decide.
+ *
+ * @param source the source file of PostgreSQL that raised the error. md.c handles the files of relations and no others.
+ */
+export function unusableFileOf(error: unknown, source = 'md.c'): string | null {
+  if (!(error instanceof pg.DatabaseError) || error.file !== source) return null;
+  if (error.code?.startsWith('53') === true || isDiskFull(error)) return null;
+  return RELATION_FILE.exec(error.message)?.[0] ?? null;
 }
 
 /** Returns true if no session can begin, because PostgreSQL has no room for its cache file. It never translates this message. */
@@ -33,10 +43,14 @@ export function isOutOfRoom(error: unknown): boolean {
   return cause instanceof pg.DatabaseError && cause.message.startsWith('could not write init file');
 }
 
-/** PostgreSQL has no code for an exceeded quota. */
+/** The functions of md.c that may need a new block or file. */
+const WRITING_ROUTINE = /^md(?:create|extend|zeroextend|writev?)$/;
+
+/** PostgreSQL has no code for an exceeded quota or file size limit, and their messages may be translated. */
 export function isDiskFull(error: unknown): boolean {
-  const state = sqlState(error);
-  return state === '53100' || (state === 'XX000' && /quota exceeded$/i.test(messageOf(error)));
+  if (!(error instanceof pg.DatabaseError)) return false;
+  const { code, routine = '', message } = error;
+  return code === '53100' || (code === 'XX000' && (WRITING_ROUTINE.test(routine) || /quota exceeded$/i.test(message)));
 }
 
 /**

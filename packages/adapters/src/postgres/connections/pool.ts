@@ -10,12 +10,11 @@ import { KEEPALIVE_IDLE_MS } from '@proxpanel/cluster/ports/shared/keepalive';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { letsIn } from '../server/probe-upstream.ts';
 import pTimeout from 'p-timeout';
-import { isConnectionFault, isCorruption, isDiskFull, isLoginRefused, sqlState, toFault } from './faults.ts';
+import { isConnectionFault, isDiskFull, isLoginRefused, sqlState, toFault } from './faults.ts';
 import { ownSettings } from './own-settings.ts';
 import { CLIENT_GRACE_MS, processIdOf, sessionOf, type Session, type StatementOptions } from './session.ts';
 import { sqlTypes } from './sql-types.ts';
 import type { Tables } from './tables.ts';
-import { DAMAGE_MESSAGE_LENGTH, type Damage } from '@proxpanel/contracts/cluster/damage';
 
 /** A server and a login for it. Several targets are tried in their order. */
 export type Target = Pick<pg.ClientConfig, 'host' | 'port' | 'database' | 'user' | 'password' | 'ssl'>;
@@ -34,6 +33,8 @@ export interface PoolOptions {
   readonly statementTimeoutMs?: number;
   /** No commit of the whole connection waits for a synchronous standby, which may be gone (docs/safety.md#promotion). */
   readonly commitLocally?: boolean;
+  /** Gets the driver's error of each failed statement or connection. */
+  readonly onError?: (error: unknown) => void;
 }
 
 export interface SessionOptions {
@@ -63,8 +64,6 @@ export interface DatabasePool {
   letsIn(target: Partial<Target>): Promise<boolean>;
   /** Calls `listener` at error 25006 (read-only) and when a connection is lost. Returns a function that removes it. */
   onTrouble(listener: () => void): () => void;
-  /** Returns the last corruption error, once. */
-  takeCorruption(): Damage | null;
   /** Ends the connections of logins that are no longer in `targets`. Busy connections end when they are done. */
   refresh(): void;
   /** Ends idle connections now and busy ones when they are done; resolves when all have ended, or after `limitMs`. */
@@ -133,7 +132,6 @@ class SwitchingPool implements DatabasePool {
   /** Keys of all targets at the last `refresh`. */
   #known = '';
   #closed = false;
-  #corruption: Damage | null = null;
 
   constructor(options: PoolOptions) {
     this.#options = options;
@@ -152,7 +150,7 @@ class SwitchingPool implements DatabasePool {
     try {
       return await work();
     } catch (error) {
-      if (error instanceof Fault) this.#noteCorruption(error.cause);
+      if (error instanceof Fault) this.#options.onError?.(error.cause);
       else this.#notice(error);
       throw toFault(error);
     }
@@ -206,12 +204,6 @@ class SwitchingPool implements DatabasePool {
   onTrouble(listener: () => void): () => void {
     this.#troubleListeners.add(listener);
     return () => this.#troubleListeners.delete(listener);
-  }
-
-  takeCorruption(): Damage | null {
-    const found = this.#corruption;
-    this.#corruption = null;
-    return found;
   }
 
   refresh(): void {
@@ -313,14 +305,8 @@ class SwitchingPool implements DatabasePool {
     return { query: query as never, release: (destroy) => client.release(broken || destroy === true) };
   }
 
-  #noteCorruption(error: unknown): void {
-    if (!isCorruption(error)) return;
-    const message = messageOf(error).slice(0, DAMAGE_MESSAGE_LENGTH);
-    this.#corruption = { at: new Date(this.clock.nowMs()).toISOString(), message };
-  }
-
   #notice(error: unknown): void {
-    this.#noteCorruption(error);
+    this.#options.onError?.(error);
     if (sqlState(error) !== '25006' && !isConnectionFault(error)) return;
     for (const listener of this.#troubleListeners) listener();
   }

@@ -3,15 +3,17 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { listSubscribersQuerySchema } from '@proxpanel/contracts/panel/subscribers';
+import { runChecked } from '@proxpanel/testbed/command';
 import { DEBIAN_VERSION } from '@proxpanel/testbed/debian-cluster';
 import { mountFailingDisk } from '@proxpanel/testbed/failing-disk';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
+import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { createPanelFacts } from '../panel-store/facts.ts';
 import { prepareDatabase } from '../panel-store/panel-role.ts';
 import { createSubscriberStore } from '../panel-store/subscribers.ts';
 import { connect, type TestConnections } from '../testing/test-database.ts';
-import { isCorruption } from './faults.ts';
+import { isCorruption, unusableFileOf } from './faults.ts';
 
 const LOCALE = 'de_DE.utf8';
 const IO_ERROR = { cause: { code: '58030', message: expect.stringContaining('konnte') as string } };
@@ -64,31 +66,48 @@ afterAll(async () => {
   await workspace.dispose();
 });
 
-test("a list's read error is damage, and leaves the number of subscribers unknown", async () => {
-  const { panel } = connections;
-  const list = createSubscriberStore(panel).list(listSubscribersQuerySchema.parse({}), null);
-  await expect(list).rejects.toMatchObject(IO_ERROR);
-  expect(panel.takeCorruption()?.message).toContain(tablePath);
+const ignore = (): undefined => undefined;
+
+/** Repeats `attempt` until it has led to damage, and returns PostgreSQL's message. */
+async function damageAfter(attempt: () => Promise<unknown>): Promise<string | undefined> {
+  const damage = await waitFor(
+    () =>
+      attempt()
+        .then(ignore, ignore)
+        .then(() => connections.damage.take()),
+    {
+      describe: 'damage',
+      until: (found) => found !== null,
+    },
+  );
+  return damage?.message;
+}
+
+test("a list's read error is damage when it repeats, and leaves the number of subscribers unknown", async () => {
+  const { panel, damage } = connections;
+  const list = () => createSubscriberStore(panel).list(listSubscribersQuerySchema.parse({}), null);
+  await expect(list()).rejects.toMatchObject(IO_ERROR);
+  expect(damage.take()).toBeNull();
   expect(await createPanelFacts(panel).subscriberCount()).toBeNull();
+  expect(await damageAfter(list)).toContain(tablePath);
 });
 
 test("an index's read error is damage", async () => {
-  const { cluster } = connections;
-  await expect(cluster.query('SELECT FROM indexed WHERE id = 1')).rejects.toMatchObject(IO_ERROR);
-  expect(cluster.takeCorruption()).not.toBeNull();
+  expect(await damageAfter(() => connections.cluster.query('SELECT FROM indexed WHERE id = 1'))).toContain('konnte');
 });
 
 test("a migration's read error is damage", async () => {
-  await expect(prepare(connections)).rejects.toMatchObject(IO_ERROR);
-  expect(connections.cluster.takeCorruption()).not.toBeNull();
+  expect(await damageAfter(() => prepare(connections))).toContain('konnte');
 });
 
 test.for(["SELECT pg_read_binary_file('PATH')", "CREATE TEMPORARY TABLE lines (line text); COPY lines FROM 'PATH'"])(
   'the read error of %s is no damage',
   async (statement) => {
-    const { cluster } = connections;
-    await expect(cluster.query(statement.replace('PATH', tablePath))).rejects.toMatchObject(IO_ERROR);
-    expect(cluster.takeCorruption()).toBeNull();
+    const fault = await connections.cluster
+      .query(statement.replace('PATH', tablePath))
+      .catch((error: unknown) => error);
+    expect(fault).toMatchObject(IO_ERROR);
+    expect(unusableFileOf((fault as Error).cause)).toBeNull();
   },
 );
 
@@ -98,5 +117,22 @@ test('the read errors of a temporary table and a temporary file are no damage', 
     await session.query('ROLLBACK; SELECT count(*) FROM scratch').catch((error: unknown) => error),
   ]);
   expect(errors).toMatchObject([IO_ERROR.cause, IO_ERROR.cause]);
-  expect(errors.filter(isCorruption)).toEqual([]);
+  expect(errors.filter((error) => isCorruption(error) || unusableFileOf(error) !== null)).toEqual([]);
+});
+
+// PostgreSQL reports an exceeded quota in the same way.
+test('a limit on the size of files is a full disk, and no damage', async () => {
+  const { cluster } = connections;
+  await cluster.query('CREATE UNLOGGED TABLE growing (id int)');
+  const fault = await cluster
+    .session(
+      async (session) => {
+        await runChecked(['runuser', '-u', 'postgres', '--', 'prlimit', `--pid=${session.processId}`, '--fsize=8192']);
+        await session.query('INSERT INTO growing SELECT generate_series(1, 1000)');
+      },
+      { discard: true },
+    )
+    .catch((error: unknown) => error);
+  expect(fault).toMatchObject({ code: 'DISK_FULL', cause: { code: 'XX000', file: 'md.c' } });
+  expect(unusableFileOf((fault as Error).cause)).toBeNull();
 });

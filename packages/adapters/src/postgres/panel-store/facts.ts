@@ -1,7 +1,7 @@
 /** Gives the cluster's code what it regularly needs from the panel: the number of subscribers and the routers' addresses. */
 import type { PanelFactsPort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
-import { isCorruption, sqlState } from '../connections/faults.ts';
+import { isCorruption, sqlState, unusableFileOf } from '../connections/faults.ts';
 import { createSubscriberStore } from './subscribers.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 
@@ -26,7 +26,7 @@ export function createPanelFacts(panel: DatabasePool): Pick<PanelFactsPort, 'sub
         if (error instanceof Fault && (error.code === 'DATABASE_DOWN' || sqlState(error.cause) === '42P01'))
           return null;
         // A switchover asks for the number, and is the remedy for a damaged main.
-        if (error instanceof Fault && isCorruption(error.cause)) return null;
+        if (error instanceof Fault && (isCorruption(error.cause) || unusableFileOf(error.cause) !== null)) return null;
         throw error;
       }
     },
