@@ -26,7 +26,7 @@ export async function withSmallDisk(
     await work();
   } finally {
     await server.postgres.stop('immediate');
-    // A program that PostgreSQL ran (the panel's df) may use the directory for a moment longer than PostgreSQL itself.
+    // A program that PostgreSQL ran (the panel's stat) may use the directory for a moment longer than PostgreSQL itself.
     await waitFor(async () => (await runChecked(['umount', directory])).exitCode === 0, {
       describe: `${directory} to be let go`,
     });

@@ -2,7 +2,7 @@
 import { readFile, statfs } from 'node:fs/promises';
 import type { StatsFs } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
-import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
+import { usageOf, type DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import pTimeout from 'p-timeout';
 import { isFileError, orNull } from './state/state-directory.ts';
@@ -50,10 +50,7 @@ export async function memoryPercent(): Promise<number | null> {
   return bounded(100 * (1 - freemem() / totalmem()));
 }
 
-/**
- * Returns the disk usage in the same way as the command df. The space that is reserved for root counts neither as used nor as
- * free.
- */
+/** Returns null if the path does not exist, or this process may not see it. */
 export async function diskUsage(path: string): Promise<DiskUsage | null> {
   let stats: StatsFs;
   try {
@@ -63,12 +60,7 @@ export async function diskUsage(path: string): Promise<DiskUsage | null> {
     if (error instanceof Fault) throw error;
     throw new Fault('HOST_FAULT', `The disk of ${path} cannot be measured: ${messageOf(error)}.`, { cause: error });
   }
-  const used = stats.blocks - stats.bfree;
-  const reachable = used + stats.bavail;
-  return {
-    usedPercent: reachable > 0 ? bounded((100 * used) / reachable) : 0,
-    freeBytes: stats.bavail * stats.bsize,
-  };
+  return usageOf(stats);
 }
 
 const asking = new Map<string, Promise<StatsFs>>();

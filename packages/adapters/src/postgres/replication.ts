@@ -7,7 +7,7 @@ import { probeCommitWait } from './server/commit-probe.ts';
 import { countRowsSince } from './server/count-rows.ts';
 import { demote } from './fencing/demote.ts';
 import { refusesLogin, upstreamInRecovery } from './server/probe-upstream.ts';
-import { dataAndWalUsage, databaseBytes } from './server/disk-usage.ts';
+import { databaseDiskUsage, databaseBytes } from './server/disk-usage.ts';
 import { runWithoutClients } from './fencing/shutdown-clients.ts';
 import { findFullDisk } from './server/probe-room.ts';
 import { endOfWal } from './server/end-of-wal.ts';
@@ -57,7 +57,7 @@ export function createReplication(
     cloneNeeds: () => readCloneNeeds(pool),
     findUnmetNeeds: (needs) => findUnmetNeeds(pool, needs),
     recoverySettings: (options) => readRecoverySettings(pool, options?.beforeClone),
-    diskUsage: () => dataAndWalUsage(pool),
+    diskUsage: () => databaseDiskUsage(pool),
     findFullDisk: () => findFullDisk(pool),
     withoutClients: (work) => runWithoutClients(pool, work),
     applyMainSettings: (options) => applyMainSettings(pool, options),

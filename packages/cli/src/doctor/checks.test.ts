@@ -36,6 +36,7 @@ const kept = { active: false, lost: false, keptBytes: 5_000_000_000 };
 test.each<[string, Partial<DatabaseFacts>, string]>([
   ['warning', { walDisk: { usedPercent: 90, freeBytes: 1 } }, 'WAL is 90 % full'],
   ['fault', { dataDisk: { usedPercent: 99, freeBytes: 1 } }, 'the data is 99 % full'],
+  ['fault', { dataDisk: { ...disk, inodes: { usedPercent: 99, free: 7 } } }, '99 % of its inodes'],
   ['warning', { slots: [{ name: 'old_backup', ...kept }] }, "pg_drop_replication_slot('old_backup')"],
   ['warning', { inRecovery: true, slots: [{ name: 'barman', ...kept, keptBytes: 1 }] }, "slot('barman')"],
   ['fault', { slots: [{ name: 'replica_2', ...kept, lost: true }] }, 'Copy main again'],

@@ -35,10 +35,15 @@ export function evaluateDatabaseFacts(facts: DatabaseFacts, commands: HostComman
 
 export function evaluateDisk(what: string, usage: DiskUsage | null): Finding {
   if (usage === null) return warning('disk', `The disk of ${what} could not be measured.`, null);
-  const { usedPercent, freeBytes } = usage;
-  const sentence = `The disk of ${what} is ${String(Math.floor(usedPercent))} % full; ${bytesInWords(freeBytes)} are free.`;
+  const { usedPercent: bytesPercent, freeBytes, inodes } = usage;
+  const usedPercent = Math.max(bytesPercent, inodes?.usedPercent ?? 0);
+  const percent = String(Math.floor(usedPercent));
+  const isOfInodes = inodes !== undefined && usedPercent > bytesPercent && usedPercent >= WARN_PERCENT;
+  const sentence = isOfInodes
+    ? `The disk of ${what} has used ${percent} % of its inodes; ${String(inodes.free)} are free.`
+    : `The disk of ${what} is ${String(Math.floor(bytesPercent))} % full; ${bytesInWords(freeBytes)} are free.`;
   if (usedPercent < WARN_PERCENT) return ok('disk', sentence);
-  const fix = 'Free some space, or make the disk larger. A full disk ends PostgreSQL.';
+  const fix = `${isOfInodes ? 'Delete small files' : 'Free some space'}, or make the disk larger. A full disk ends PostgreSQL.`;
   return usedPercent < FULL_PERCENT ? warning('disk', sentence, fix) : fault('disk', sentence, fix);
 }
 

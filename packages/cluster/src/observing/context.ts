@@ -22,6 +22,7 @@ import type { SynchronousState, TimelineHistory, WalPositions } from '../ports/p
 export interface DiskSample {
   readonly name: DiskName;
   readonly freeBytes: number;
+  readonly freeInodes: number;
   readonly atMs: BootMs;
 }
 

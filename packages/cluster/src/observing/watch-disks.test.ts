@@ -35,3 +35,23 @@ test('the three disks are measured, WAL by PostgreSQL itself, and the time left 
   await watchDisks(context);
   expect(context.memory.disks[1]).toMatchObject({ name: 'wal', usedPercent: 10 });
 });
+
+test('inodes have their own time left, and a tablespace is listed while it exists', async () => {
+  const { context, pass } = seenByMain();
+  const usage = (free: number) => ({ usedPercent: 50, freeBytes: GB, inodes: { usedPercent: 90, free } });
+  let tablespace: object | undefined = usage(4_000);
+  Object.assign(context, {
+    database: { view: () => ({ state: 'writable', dataDirectory: '/data', isSuperuser: true }) },
+    host: { diskUsage: () => Promise.resolve(usage(9_000)) },
+    replication: { diskUsage: () => Promise.resolve({ data: null, wal: null, tablespace }) },
+  });
+  const listed = () => context.memory.disks.filter(({ name }) => name === 'tablespace');
+  await watchDisks(context);
+  pass(1_800_000);
+  tablespace = usage(3_000);
+  await watchDisks(context);
+  expect(listed()).toMatchObject([{ lastsMs: null, inodes: { free: 3_000, lastsMs: 5_400_000 } }]);
+  tablespace = undefined;
+  await watchDisks(context);
+  expect(listed()).toEqual([]);
+});

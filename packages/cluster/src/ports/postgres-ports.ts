@@ -10,7 +10,7 @@ import type { ForeignOrder } from '@proxpanel/contracts/messages/reindex';
 import type { ComponentFacts } from '@proxpanel/failover/health/component-facts';
 import type { TextOrder } from '@proxpanel/failover/health/collation';
 import type { BootMs, WallMs } from './clocks.ts';
-import type { DiskUsage, FullDisk } from './disk-usage.ts';
+import type { DatabaseDiskUsage, FullDisk } from './disk-usage.ts';
 import type { MainSettingsOptions, ReportPort } from './shared/report-ports.ts';
 import type { ReceiverPort, Slot } from './shared/slot-ports.ts';
 import type { StandbySource, TlsPort } from './shared/tls-ports.ts';
@@ -109,7 +109,7 @@ export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
    */
   recoverySettings(options?: { readonly beforeClone: boolean }): Promise<RecoverySetting[]>;
   /** Returns the usage of the disks of data and WAL, as PostgreSQL sees them. Works in recovery, and from another container. */
-  diskUsage(): Promise<{ readonly data: DiskUsage | null; readonly wal: DiskUsage | null }>;
+  diskUsage(): Promise<DatabaseDiskUsage>;
   /** Returns the disk on which PostgreSQL cannot fill a new file, or null. Writes no WAL, and works in recovery. */
   findFullDisk(): Promise<FullDisk | null>;
   /** Ends all clients but the cluster, again and again, while `work` runs (docs/safety.md#clients). */

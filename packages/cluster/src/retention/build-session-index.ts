@@ -51,7 +51,9 @@ export function createIndexJob(context: RetentionContext, port: SessionIndexPort
 async function hasSpace(context: RetentionContext, tableBytes: number): Promise<boolean> {
   if (tableBytes === 0) return true;
   await watchDisks(context);
-  return context.memory.disks.every(({ name, freeBytes }) => name === 'state' || freeBytes > tableBytes);
+  return context.memory.disks.every(
+    ({ name, freeBytes }) => name === 'state' || name === 'tablespace' || freeBytes > tableBytes,
+  );
 }
 
 /** Ends `work` when an operation begins, because a switchover would wait for its connection and its WAL. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasSpaceToTakeOver, isSameDisk, evaluateDisk, type DiskSpace } from './disk-space.ts';
+import { hasSpaceToTakeOver, isSameDisk, evaluateDisk, sayHowFull, type DiskSpace } from './disk-space.ts';
 
 const HOUR_MS = 3_600_000;
 const space: DiskSpace = { name: 'wal', usedPercent: 90, freeBytes: 100_000_000_000, lastsMs: null };
@@ -27,6 +27,34 @@ test.each<readonly [what: string, changes: Partial<DiskSpace>, urgency: ReturnTy
   ['under 85 %, although it may be full soon', { usedPercent: 84.9, freeBytes: 1, lastsMs: 1 }, null],
 ])('a disk, %s: %s', (_what, changes, urgency) => {
   expect(evaluateDisk({ ...space, ...changes })).toBe(urgency);
+});
+
+const withInodes = (usedPercent: number, free: number, lastsMs: number | null = null): DiskSpace => ({
+  ...space,
+  inodes: { usedPercent, free, lastsMs },
+});
+
+test('a new main needs some inodes, but no room in a tablespace', () => {
+  expect([withInodes(99, 32), withInodes(99, 31)].map(hasSpaceToTakeOver)).toEqual([true, false]);
+  expect(hasSpaceToTakeOver({ ...withInodes(100, 0), name: 'tablespace', freeBytes: 0 })).toBe(true);
+});
+
+test.each<readonly [what: string, disk: DiskSpace, urgency: ReturnType<typeof evaluateDisk>]>([
+  ['under 85 %', withInodes(84.9, 10), null],
+  ['at 85 %', withInodes(85, 1_000_000), 'warning'],
+  ['at 85 %, with millions left', withInodes(85, 2_000_000), null],
+  ['at 95 %', withInodes(95, 300_000), 'critical'],
+  ['used up within an hour', withInodes(85, 2_000_000, HOUR_MS - 1), 'critical'],
+  ['used up, with few bytes', { ...withInodes(100, 0), freeBytes: 1 }, 'critical'],
+])('inodes %s', (_what, disk, urgency) => {
+  expect(evaluateDisk(disk)).toBe(urgency);
+});
+
+test('the sentence is about bytes, unless the inodes are more urgent', () => {
+  expect(sayHowFull(withInodes(90.5, 700, 2 * HOUR_MS)).sentence).toMatch(
+    /WAL has used 90 % of its inodes: 700 are left\. At the present rate.* Delete small files/,
+  );
+  expect(sayHowFull({ ...withInodes(90, 700), freeBytes: 1 }).sentence).toContain('WAL is 90 % full');
 });
 
 test('two directories are on one disk if size and space are the same, measured a moment apart', () => {

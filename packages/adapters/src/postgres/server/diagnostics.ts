@@ -3,7 +3,7 @@ import type { DatabaseFacts, OldData } from '@proxpanel/cluster/ports/diagnostic
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabasePool } from '../connections/pool.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
-import { dataAndWalUsage } from './disk-usage.ts';
+import { databaseDiskUsage } from './disk-usage.ts';
 import { runOnServer } from './server-files.ts';
 import { readForeignOrders } from './collation.ts';
 
@@ -24,7 +24,7 @@ const DELETE = `${PHASE}; case $phase in '' | finished | restored) ;; *) exit 1 
 
 export async function readDatabaseFacts(pool: DatabasePool): Promise<DatabaseFacts> {
   const [disks, oldData] = await Promise.all([
-    dataAndWalUsage(pool).catch(nullForFault),
+    databaseDiskUsage(pool).catch(nullForFault),
     listOldData(pool).catch(nullForFault),
   ]);
   return pool.session(async (session) => {

@@ -1,5 +1,5 @@
-/** Measures the size of the whole database cluster, and the free space of its file system. */
-import type { DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
+/** Measures the size of the whole database cluster, and the free space of its file systems. */
+import { usageOf, type DatabaseDiskUsage, type DiskUsage } from '@proxpanel/cluster/ports/disk-usage';
 import type { DatabasePool } from '../connections/pool.ts';
 import { runOnServer } from './server-files.ts';
 
@@ -15,35 +15,32 @@ export async function databaseBytes(pool: DatabasePool): Promise<number> {
   return row?.bytes ?? 0;
 }
 
-// The command always overwrites the same 500 characters of one file. A full disk has no space for a new block, and
+const STAT = "stat -f -c '%S %b %f %a %c %d;'";
+// The command always overwrites the same 1 000 characters of one file. A full disk has no space for a new block, and
 // this figure matters most when the disk is full.
-const DF_COMMAND = 'd=$(df -Pk . pg_wal/) && printf "%-500s\\n" "$d" 1<> proxpanel.df';
+const MEASURE_COMMAND = `s=$(${STAT} . pg_wal/ && { ${STAT} pg_tblspc/*/ 2>/dev/null || true; }) && printf '%-1000.1000s' "$s" 1<> proxpanel.df`;
 
-/**
- * Runs df in the data directory, on PostgreSQL's own machine. WAL may be on another disk. null: the output of df cannot be
- * read.
- */
-export async function dataAndWalUsage(
-  pool: DatabasePool,
-): Promise<{ readonly data: DiskUsage | null; readonly wal: DiskUsage | null }> {
+/** Measures on PostgreSQL's own machine. WAL and tablespaces may be on other disks than the data directory. */
+export async function databaseDiskUsage(pool: DatabasePool): Promise<DatabaseDiskUsage> {
   return pool.session(async (session) => {
-    await runOnServer(session, DF_COMMAND);
+    await runOnServer(session, MEASURE_COMMAND);
     const [row] = await session.query<{ text: string }>("SELECT pg_read_file('proxpanel.df') AS text");
-    const [, data = '', wal = ''] = (row?.text ?? '').split('\n');
-    return { data: parseDf(`${data}\n`), wal: parseDf(`${wal}\n`) };
+    return parseDisks(row?.text ?? '');
   });
 }
 
-/**
- * Parses the output of `df -Pk`: total, used and available blocks of 1 024 bytes, then the percentage. The name before these
- * numbers may contain spaces.
- */
-export function parseDf(text: string): DiskUsage | null {
-  const match = /\s([0-9]+)\s+([0-9]+)\s+([0-9]+)\s+[0-9]+%\s/.exec(text);
-  if (match === null) return null;
-  const used = Number(match[2]);
-  const available = Number(match[3]);
-  if (used + available === 0) return null;
-  // Calculated as df does it: space that is reserved for root does not count as available.
-  return { usedPercent: (used / (used + available)) * 100, freeBytes: available * 1_024 };
+/** Parses one line of `STAT` for each disk: the data, the WAL, and then the tablespaces. */
+export function parseDisks(text: string): DatabaseDiskUsage {
+  const [data = null, wal = null, ...tablespaces] = text.split('\n').map(parseDisk);
+  const percentOf = ({ usedPercent, inodes }: DiskUsage): number => Math.max(usedPercent, inodes?.usedPercent ?? 0);
+  const [tablespace] = tablespaces
+    .filter((disk) => disk !== null)
+    .sort((one, other) => percentOf(other) - percentOf(one));
+  return { data, wal, tablespace };
+}
+
+function parseDisk(line: string): DiskUsage | null {
+  if (!/^\d+( \d+){5};/.test(line)) return null;
+  const [bsize = 0, blocks = 0, bfree = 0, bavail = 0, files = 0, ffree = 0] = line.split(/[ ;]/).map(Number);
+  return blocks === 0 ? null : usageOf({ bsize, blocks, bfree, bavail, files, ffree });
 }

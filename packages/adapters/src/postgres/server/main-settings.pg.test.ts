@@ -2,7 +2,6 @@ import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startPostgres } from '@proxpanel/testbed/postgres-server';
-import { parseDf } from './disk-usage.ts';
 import { nodeOf, type Node } from '../testing/standby.ts';
 
 async function settings(node: Node): Promise<Record<string, string>> {
@@ -131,16 +130,6 @@ test('a broken postgresql.conf is told and not waited for in silence', async () 
     /did not take.*postgresql.conf line/,
   );
   await node.connections.close();
-});
-
-test('df is read from the right, whatever stands in its names', () => {
-  const head = 'Filesystem     1024-blocks      Used Available Capacity Mounted on\n';
-  expect(parseDf(`${head}/dev/my disk 1 2 1000 250 750 25% /var/lib/a b\n`)).toEqual({
-    usedPercent: 25,
-    freeBytes: 768_000,
-  });
-  expect(parseDf(`${head}overlay 1000 1000 0 100% /\n`)).toEqual({ usedPercent: 100, freeBytes: 0 });
-  expect(parseDf('df: cannot read')).toBeNull();
 });
 
 test("sets keep-alives for PostgreSQL's clients once, and keeps an admin's own", async () => {
