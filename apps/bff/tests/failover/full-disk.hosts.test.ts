@@ -19,7 +19,7 @@ let work: OrdinaryWork;
 const disks = new Map<string, PowerLossDisk>();
 
 const diskOf = ({ name }: TestServer) => disks.get(name) as PowerLossDisk;
-const free = (server: TestServer) => rm(join(diskOf(server).directory, 'filler'));
+const free = (server: TestServer) => rm(join(diskOf(server).directory, 'filler'), { recursive: true });
 
 async function waitUntilNobodyCanSave(server: TestServer, why: string) {
   const { verdict } = await waitForStatus(
@@ -38,6 +38,13 @@ async function expectOldMainToFollow(oldMain: TestServer, main: TestServer) {
   await work.waitForService(main, [main, oldMain]);
   await work.waitForRadius();
   expect((await waitUntilSettled(pair)).main).toBe(main);
+}
+
+/** Ends the pause after the last test's failover. */
+async function armFailover(main: TestServer, secondary: TestServer) {
+  const panel = panelOf(pair, main);
+  await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
+  await waitForStatus(panelOf(pair, secondary), 'failover to be armed', ({ verdict }) => verdict.code !== 'flapping');
 }
 
 beforeAll(async () => {
@@ -114,9 +121,7 @@ test('safety.md#cannot-save: while failover is paused, an admin promotes the sec
 
 test('safety.md#cannot-save: a main that a checkpoint crashes on its full disk hands over', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  const panel = panelOf(pair, main);
-  await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
-  await waitForStatus(panelOf(pair, secondary), 'failover to be armed', ({ verdict }) => verdict.code !== 'flapping');
+  await armFailover(main, secondary);
   await diskOf(main).fillUp();
   await expect(main.postgres.query('CHECKPOINT')).rejects.toThrow(/terminat|closed|ECONNRESET/i);
   await expectOldMainToFollow(main, secondary);
@@ -124,8 +129,7 @@ test('safety.md#cannot-save: a main that a checkpoint crashes on its full disk h
 
 test('safety.md#cannot-save: no invoice numbers are skipped if the old main has room for its recovery', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
-  const panel = panelOf(pair, main);
-  await panel.expectOk(panel.post('/api/cluster/failover/acknowledge', {}));
+  await armFailover(main, secondary);
   const readBlock = (server: TestServer) =>
     server.postgres.query('SELECT last_value / 100000 AS block FROM invoices_id_seq');
   const before = await readBlock(main);
@@ -135,4 +139,34 @@ test('safety.md#cannot-save: no invoice numbers are skipped if the old main has 
   await runChecked(['fallocate', '-l', String(bavail * bsize - 900_000), join(directory, 'filler')]);
   await expectOldMainToFollow(main, secondary);
   expect(await readBlock(secondary)).toEqual(before);
+});
+
+test('safety.md#cannot-save: a main that runs out of inodes warns, and hands over after its crash', async () => {
+  const { main, secondary } = await waitUntilSettled(pair);
+  await armFailover(main, secondary);
+  const leaveInodes = (count: number) =>
+    runChecked(
+      [
+        'sh',
+        '-c',
+        `mkdir -p filler && cd filler && seq -f ${count}-%.0f $(($(stat -f -c %d .) - ${count})) | xargs touch`,
+      ],
+      {
+        cwd: diskOf(main).directory,
+      },
+    );
+  await leaveInodes(1_000);
+  for (const server of [main, secondary]) {
+    await waitForStatus(
+      panelOf(pair, server),
+      'the warning',
+      ({ verdict }) => verdict.sentence.includes('inodes'),
+      60_000,
+    );
+  }
+  // Enough for a probe's file, and too few for the next WAL files.
+  await leaveInodes(8);
+  const writeWal = "SELECT pg_logical_emit_message(true, 'test', repeat('x', 8000000)) FROM generate_series(1, 40)";
+  await expect(main.postgres.query(writeWal)).rejects.toThrow(/No space left|terminat|closed|ECONNRESET/i);
+  await expectOldMainToFollow(main, secondary);
 });

@@ -38,6 +38,6 @@ export function noRoomOf({ memory, database }: Pick<ObservingContext, 'memory' |
   const { state, isOutOfRoom } = database.view();
   const runs = state === 'writable' || state === 'recovery' || isOutOfRoom === true;
   if (memory.noRoom === null || !runs) return undefined;
-  const { disk, temporaryBytes, sinceMs, seenMs } = memory.noRoom;
-  return { disk, temporaryBytes, forMs: seenMs - sinceMs, hasHandOverFailed: memory.hasHandOverFailed };
+  const { sinceMs, seenMs, ...full } = memory.noRoom;
+  return { ...full, forMs: seenMs - sinceMs, hasHandOverFailed: memory.hasHandOverFailed };
 }

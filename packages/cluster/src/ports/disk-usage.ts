@@ -1,5 +1,7 @@
 import type { DatabaseDisk } from '@proxpanel/failover/health/disk-space';
 
+export { MIN_INODES } from '@proxpanel/failover/health/disk-space';
+
 /** How full one file system is. */
 export interface DiskUsage {
   readonly usedPercent: number;
@@ -34,4 +36,6 @@ export interface FullDisk {
   readonly disk: DatabaseDisk;
   /** What the temporary files of running queries take there. */
   readonly temporaryBytes: number;
+  /** It has too few inodes for a promotion. */
+  readonly lacksInodes?: boolean | undefined;
 }

@@ -64,6 +64,7 @@ test.each([readOnly, { state: 'down' }] as const)('after a crash, one probe is e
 test('a crashed main tries its promotion only if a secondary could replace it when that fails', () => {
   expect(ruleOf({ database: readOnly, peer: notReady })).toBe(30);
   expect(ruleOf({ database: readOnly, peer: notReady }, { hasHandOverFailed: true })).toBe(91);
+  expect(ruleOf({ database: readOnly, peer: notReady }, { lacksInodes: true })).toBe(91);
   expect(ruleOf({ database: readOnly, peer: notReady, policy: { autoFailover: false } })).toBe(91);
   expect(ruleOf({ database: { state: 'down' }, peer: notReady })).toBe(91);
 });

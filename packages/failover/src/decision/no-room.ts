@@ -49,6 +49,8 @@ export function waitsForRoom(view: View): boolean {
   if (state === 'writable') return view.self.gateOpen;
   if (state !== 'recovery') return true;
   if (!isWhole(view)) return false;
+  // A promotion removes standby.signal, which could not be created again. And it may end halfway, with PostgreSQL still running.
+  if (noRoom.lacksInodes === true) return true;
   // After a crash, a secondary that is not ready for a switchover is still better than none. So main tries its promotion, and
   // hands over as a dead one if that ends PostgreSQL. After its own fence, that could lose WAL which the secondary lacks.
   return noRoom.hasHandOverFailed || !mayGiveRoleAway(view) || handOverTarget(view, hasSomeRoom) === null;

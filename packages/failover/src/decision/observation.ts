@@ -151,6 +151,8 @@ export interface NoRoom {
   readonly forMs: number;
   /** What the temporary files of running queries take on this disk. */
   readonly temporaryBytes: number;
+  /** The disk has too few inodes for a promotion. */
+  readonly lacksInodes?: boolean | undefined;
   readonly hasHandOverFailed: boolean;
 }
 

@@ -10,6 +10,7 @@ import { parseLsn } from '@proxpanel/failover/replication/lsn';
 import { isOutOfRoom } from '../connections/faults.ts';
 import { fence } from '../fencing/fence.ts';
 import { connect, type TestConnections } from '../testing/test-database.ts';
+import { databaseDiskUsage } from './disk-usage.ts';
 import { endOfWal } from './end-of-wal.ts';
 import { findFullDisk } from './probe-room.ts';
 
@@ -21,6 +22,8 @@ let connections: TestConnections;
 
 const probe = () => findFullDisk(connections.cluster);
 const inDisk = (script: string) => run(['sh', '-c', script], { cwd: disk.directory });
+const leaveInodes = (count: number) =>
+  `mkdir filler && cd filler && seq $(($(stat -f -c %d .) - ${count})) | xargs touch`;
 
 async function readLsn() {
   const [row] = await connections.cluster.query<{ lsn: string }>('SELECT pg_current_wal_flush_lsn()::text AS lsn');
@@ -57,13 +60,25 @@ test('a probe finds room, takes no transaction id, and leaves no file', async ()
 });
 
 test.each([
-  ["only root's reserve is left", 'fallocate -l $(($(df --output=avail -B1 . | tail -1) - 100000)) filler'],
-  ['no inode is left', 'mkdir filler && cd filler && seq 100000 | xargs touch'],
-])('there is no room if %s', async (_what, fill) => {
+  ["only root's reserve is left", 'fallocate -l $(($(df --output=avail -B1 . | tail -1) - 100000)) filler', {}],
+  ['no inode is left', leaveInodes(0), { lacksInodes: true }],
+  ['too few inodes for a promotion are left', leaveInodes(5), { lacksInodes: true }],
+])('there is no room if %s', async (_what, fill, lack) => {
   await inDisk(fill);
-  expect(await probe()).toEqual({ disk: 'data', temporaryBytes: 0 });
+  expect(await probe()).toEqual({ disk: 'data', temporaryBytes: 0, ...lack });
   await rm(join(disk.directory, 'filler'), { recursive: true });
   expect(await probe()).toBeNull();
+});
+
+test('PostgreSQL measures the inodes of each disk, also of a tablespace', async () => {
+  expect((await databaseDiskUsage(connections.cluster)).tablespace).toBeUndefined();
+  const { directory } = await makePerishableDisk(workspace, 'tablespace', 16);
+  await runChecked(['chown', 'postgres:', directory]);
+  await connections.cluster.query(`CREATE TABLESPACE other LOCATION '${directory}'`);
+  await runChecked(['sh', '-c', leaveInodes(7)], { cwd: directory });
+  const { data, wal, tablespace } = await databaseDiskUsage(connections.cluster);
+  expect([data, wal, tablespace].map((usage) => usage?.inodes?.free === 7)).toEqual([false, false, true]);
+  await connections.cluster.query('DROP TABLESPACE other');
 });
 
 test('a probe names the disk of the WAL if only that one is full', async () => {

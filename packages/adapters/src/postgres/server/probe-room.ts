@@ -1,5 +1,5 @@
 /** Finds out whether PostgreSQL's user can still fill a new file. Writes no WAL (docs/safety.md#cannot-save). */
-import type { FullDisk } from '@proxpanel/cluster/ports/disk-usage';
+import { MIN_INODES, type FullDisk } from '@proxpanel/cluster/ports/disk-usage';
 import type { DatabaseDisk } from '@proxpanel/cluster/ports/readiness-ports';
 import { isOutOfRoom } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -18,13 +18,24 @@ const TEMPORARY_BYTES_SQL = `
     SELECT (pg_stat_file(path || '/' || file, true)).size FROM sets, pg_ls_dir(path, true, false) AS file) AS files`;
 
 /**
- * A new file also meets a lack of inodes, a quota and root's reserve, which `df` does not show. It is deleted before it is
+ * A new file also meets a quota and root's reserve, which `df` does not show. It is deleted before it is
  * filled, so it never stays behind, and need not reach the disk. Fails only for a lack of room.
  */
-function probeCommand(directory: string): string {
+function fillCommand(directory: string): string {
   const file = `${directory}/proxpanel.room.$$`;
   const fill = `{ rm -f ${file} && head -c ${PROBE_BYTES} /dev/zero; } > ${file}`;
   return `! ( export LC_ALL=C; ${fill} ) 2>&1 | grep -qiE 'no space left|quota exceeded'`;
+}
+
+/** One free inode is not enough, and every crash frees a few. Passes if the file system has no fixed number of them. */
+function inodesCommand(directory: string): string {
+  return `{ set -- $(stat -f -c '%c %d' ${directory}/); [ "\${1:-0}" = 0 ] || [ "$2" -ge ${MIN_INODES} ]; }`;
+}
+
+const DIRECTORIES: Readonly<Record<DatabaseDisk, string>> = { data: 'base', wal: 'pg_wal' };
+
+function probeCommand(disk: DatabaseDisk): string {
+  return `${inodesCommand(DIRECTORIES[disk])} && ${fillCommand(DIRECTORIES[disk])}`;
 }
 
 /** Returns the disk without room, or null. The data come first, so `wal` means a disk of its own. Works in recovery. */
@@ -38,13 +49,14 @@ export async function findFullDisk(pool: DatabasePool): Promise<FullDisk | null>
 }
 
 async function probe(session: Session): Promise<FullDisk | null> {
-  const [data, wal] = [probeCommand('base'), probeCommand('pg_wal')];
+  const [data, wal] = [probeCommand('data'), probeCommand('wal')];
   if (await succeedsOnServer(session, `${data} && ${wal}`)) return null;
   if (!(await succeedsOnServer(session, data))) return fullDisk(session, 'data');
   return (await succeedsOnServer(session, wal)) ? null : fullDisk(session, 'wal');
 }
 
 async function fullDisk(session: Session, disk: DatabaseDisk): Promise<FullDisk> {
-  if (disk === 'wal') return { disk, temporaryBytes: 0 };
-  return { disk, temporaryBytes: onlyRow(await session.query<{ bytes: number }>(TEMPORARY_BYTES_SQL)).bytes };
+  const lack = (await succeedsOnServer(session, inodesCommand(DIRECTORIES[disk]))) ? {} : { lacksInodes: true };
+  if (disk === 'wal') return { disk, temporaryBytes: 0, ...lack };
+  return { disk, temporaryBytes: onlyRow(await session.query<{ bytes: number }>(TEMPORARY_BYTES_SQL)).bytes, ...lack };
 }
