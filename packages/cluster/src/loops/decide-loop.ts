@@ -136,7 +136,8 @@ export async function probeWhenUrgent(context: ClusterContext, signal: AbortSign
   const observation = observeForDecision(context, membership);
   const policy = policyOf(context, membership);
   if (observation.self.role === 'main') {
-    const isWell = observation.database.state === 'writable' && observation.database.noRoom === undefined;
+    const { state, noRoom, isDiskReadOnly } = observation.database;
+    const isWell = state === 'writable' && noRoom === undefined && isDiskReadOnly !== true;
     const unasked = observation.peers.some((peer) => peer.heardMs === null && !peer.apiSilent);
     if (!isWell || unasked || policy.durability === 'sync') await probePeers(context, signal);
     return;

@@ -245,6 +245,8 @@ interface ObservingMemory extends DecisionFacts {
   diskSamples: readonly DiskSample[];
   /** Main: the test write that a disk has not answered yet. */
   diskWrite: { readonly disk: DatabaseDisk; readonly sinceMs: BootMs } | null;
+  /** Main: the last test write has met a read-only file system. */
+  isDiskReadOnly: boolean;
   /** The disk without room, and when the first and the last probe in a row have found it so. */
   noRoom: (FullDisk & { readonly sinceMs: BootMs; readonly seenMs: BootMs }) | null;
   /** Main: a hand-over or a switchover was rolled back since a probe last found room, or a database that takes writes. */
@@ -304,6 +306,7 @@ export function createObservingMemory(): ObservingMemory {
     disks: [],
     diskSamples: [],
     diskWrite: null,
+    isDiskReadOnly: false,
     noRoom: null,
     hasHandOverFailed: false,
     fenceRefusal: null,

@@ -1,17 +1,19 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
-import type { DatabaseDisk } from '../ports/readiness-ports.ts';
+import type { DatabaseDisk, DiskAnswer } from '../ports/readiness-ports.ts';
 import { ownReadiness } from '../readiness/read-readiness.ts';
 import { twoServersInMemory } from '../testing/two-servers.ts';
 import { commitsHang, probeDisks } from './hanging-disk.ts';
+
+const answered = (): Promise<DiskAnswer> => Promise.resolve('answered');
 
 async function probeWithHanging(hanging: DatabaseDisk) {
   const pair = await twoServersInMemory();
   onTestFinished(() => pair[Symbol.asyncDispose]());
   const { context, clock } = pair.main;
-  const answer = Promise.withResolvers<undefined>();
-  const disk = vi.fn((name: DatabaseDisk) => (name === hanging ? answer.promise : Promise.resolve()));
+  const answer = Promise.withResolvers<DiskAnswer>();
+  const disk = vi.fn((name: DatabaseDisk) => (name === hanging ? answer.promise : answered()));
   const probe = probeDisks(context, { disk }, context.ending);
   await vi.waitUntil(() => disk.mock.lastCall?.[0] === hanging);
   return { context, clock, answer, probe };
@@ -23,9 +25,18 @@ test.each(['data', 'wal'] as const)('commits hang while the %s disk has not answ
   expect(commitsHang(context)).toBe(false);
   clock.pass(1_000);
   expect([commitsHang(context), ownReadiness(context).hanging_disk]).toEqual([true, disk]);
-  answer.resolve(undefined);
+  answer.resolve('answered');
   await probe;
   expect([commitsHang(context), ownReadiness(context).hanging_disk]).toEqual([false, undefined]);
+});
+
+test.each(['data', 'wal'] as const)('the %s disk is read-only until a probe can write', async (disk) => {
+  const { context, answer, probe } = await probeWithHanging(disk);
+  answer.resolve('read_only');
+  await probe;
+  expect(context.memory.isDiskReadOnly).toBe(true);
+  await probeDisks(context, { disk: answered }, context.ending);
+  expect(context.memory.isDiskReadOnly).toBe(false);
 });
 
 test('the disk is not blamed for a PostgreSQL that does not answer', async () => {
@@ -41,7 +52,7 @@ test('the disk is not blamed for a PostgreSQL that does not answer', async () =>
 test('disks are probed during an operation, until it shuts the gate', async () => {
   await using pair = await twoServersInMemory();
   const { context } = pair.main;
-  const disk = vi.fn(() => Promise.resolve());
+  const disk = vi.fn(answered);
   await context.lock.run(say('a switchover'), async () => {
     await probeDisks(context, { disk }, context.ending);
     expect(disk).toHaveBeenCalledTimes(2);

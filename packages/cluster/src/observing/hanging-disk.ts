@@ -1,4 +1,4 @@
-/** Finds out whether a disk of main's PostgreSQL hangs (docs/verdict.md#a-disk-that-hangs). */
+/** Finds out whether a disk of main's PostgreSQL hangs (docs/verdict.md#a-disk-that-hangs), or is read-only. */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabaseDisk, ReadinessPort } from '../ports/readiness-ports.ts';
 import { untilAborted } from '../ports/shared/until-aborted.ts';
@@ -15,18 +15,21 @@ export async function probeDisks(
   port: Pick<ReadinessPort, 'disk'>,
   signal: AbortSignal,
 ): Promise<void> {
+  let isReadOnly = false;
   try {
     for (const disk of ['data', 'wal'] as const) {
       // An operation that has shut the gate stops PostgreSQL, and waits for its processes.
       const mayStop = context.lock.running() !== null && context.roles.view().gateShutBy !== null;
       if (!isWritableMain(context) || mayStop) return;
       context.memory.diskWrite = { disk, sinceMs: bootMs(context) };
-      await untilAborted(signal, port.disk(disk));
+      isReadOnly = (await untilAborted(signal, port.disk(disk))) === 'read_only';
+      if (isReadOnly) return;
     }
   } catch (error) {
     if (!(error instanceof Fault)) throw error;
   } finally {
     context.memory.diskWrite = null;
+    context.memory.isDiskReadOnly = isReadOnly;
   }
 }
 

@@ -163,6 +163,7 @@ function databaseFacts(context: ObservingContext, membership: Membership): Datab
     replay: replayFacts(context),
     disks: memory.disks,
     noRoom: noRoomOf(context),
+    isDiskReadOnly: memory.isDiskReadOnly,
     standbySignal: memory.standbySignal,
     guardAlive: memory.guardAlive,
     guardDeadlineMs: memory.guardAlive === true ? memory.guardDeadlineMs : null,

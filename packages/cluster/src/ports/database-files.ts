@@ -17,4 +17,6 @@ export interface DatabaseFilesPort {
   takeCorruption(): Damage | null;
   /** Also tries the file of each table and index, for `takeCorruption`. Throws the faults of the database. */
   inspectFiles(): Promise<DatabaseFiles>;
+  /** Makes PostgreSQL crash (docs/safety.md#read-only-disk). Throws HOST_FAULT if no disk is read-only any more. */
+  crashIfReadOnly(): Promise<void>;
 }

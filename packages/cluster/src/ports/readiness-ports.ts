@@ -13,13 +13,15 @@ export interface ArbiterProbePort {
   certificates(): Promise<CertificateLife[]>;
 }
 
+export type DiskAnswer = 'answered' | 'read_only';
+
 export interface ReadinessPort {
   /** @param slotNames the slots that this server needs as main. */
   postgres(slotNames: readonly string[]): Promise<PostgresProbe | ProbeFailure>;
   redis(): Promise<RedisProbe>;
   stateDirectory(): Promise<'writable'>;
   /** Writes to this disk. Does not settle while the disk hangs. */
-  disk(disk: DatabaseDisk): Promise<void>;
+  disk(disk: DatabaseDisk): Promise<DiskAnswer>;
   /** null: there is no arbiter. */
   readonly arbiter: ArbiterProbePort | null;
 }

@@ -21,7 +21,7 @@ test.each([true, false])('only repeated time-outs count as a hang (time-out: %s)
     postgres: () => Promise.resolve({ error: 'No connection.', isTimeout }),
     redis: () => Promise.resolve({ deniedCommands: [], refusingSettings: [] }),
     stateDirectory: () => Promise.resolve('writable'),
-    disk: () => Promise.resolve(),
+    disk: () => Promise.resolve('answered'),
     arbiter: null,
   };
   const seen: boolean[] = [];

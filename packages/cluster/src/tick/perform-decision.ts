@@ -51,6 +51,7 @@ export function performDecision(context: TickContext, decision: Decision): void 
  */
 const operationPausesMs: Partial<Record<ActionKind, number>> = {
   hand_over: 10_000,
+  end_database: 5_000,
   restore_durability: 5_000,
   fail_over: 1_000,
   resume_main: 1_000,
@@ -111,6 +112,8 @@ async function perform(context: TickContext, action: Action, decision: Decision)
       });
     case 'start_after_crash':
       return startAfterCrash(context);
+    case 'end_database':
+      return context.database.crashIfReadOnly();
     case 'hand_over':
       await handOver(context, action.toNodeId, decision, action.isForRoom);
       return;

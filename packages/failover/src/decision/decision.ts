@@ -27,6 +27,8 @@ export type Action =
   | { readonly kind: 'resume_main' }
   | { readonly kind: 'start_database' }
   | { readonly kind: 'start_after_crash' }
+  /** Makes PostgreSQL crash. It cannot start again on its read-only disk. */
+  | { readonly kind: 'end_database' }
   /** Starts the operation `hand_over`: main gives its role away, because its database is dead, has lost WAL, or has no room. */
   | { readonly kind: 'hand_over'; readonly toNodeId: number; readonly isForRoom?: true }
   | { readonly kind: 'fail_over' }

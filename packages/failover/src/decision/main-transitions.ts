@@ -1,5 +1,5 @@
 import { survivedBackendCrash } from './backend-crash.ts';
-import { DOWN_STARTING_MS, handOverTarget, mayHandOver } from './may-hand-over.ts';
+import { DOWN_STARTING_MS, handOverTarget, mayGiveRoleAway, mayHandOver } from './may-hand-over.ts';
 import { absenceWaitMs, yieldsTo } from './lease.ts';
 import { heirOf, isWhole, sayComparing, sayWhatIsLost, waitsReadOnly } from '../replication/lost-wal.ts';
 import { sayWhyMainStays, targetWithRoom, waitsForRoom } from './no-room.ts';
@@ -109,11 +109,16 @@ const isDown = ({ database, nowMs, policy }: View): boolean => {
   return database.state === 'starting' && forMs >= Math.max(DOWN_STARTING_MS, policy.dbDownAfterMs);
 };
 
+/** Such a PostgreSQL serves nobody, and may never crash by itself (docs/safety.md#read-only-disk). */
+const isStuckReadOnly = ({ database }: View): boolean =>
+  database.state === 'writable' && database.isDiskReadOnly === true && database.standbySignal !== false;
+
 /**
  * What main does. The rows are tried in this order. Only the first row whose `when` returns true is used.
  *
  * - 86, 20–23: main must be fenced (must stop its writes). These come first, so nothing else can delay them.
  * - 24, 88: an operation or the machine's shutdown controls the database.
+ * - 92: main's database runs on a read-only disk.
  * - 90, 91: main's database runs, and has no room.
  * - 25–28: main's database is down.
  * - 29–35, 89: the database came up read-only.
@@ -166,6 +171,12 @@ export const MAIN_TRANSITIONS: readonly Transition[] = [
     when: (view) => view.self.shutdown === 'departing' && !takesWrites(view),
     actions: nothing,
     sentence: () => say('This server is shutting down.'),
+  },
+  {
+    rule: 92,
+    when: (view) => isStuckReadOnly(view) && mayGiveRoleAway(view) && handOverTarget(view) !== null,
+    actions: () => [{ kind: 'end_database' }],
+    sentence: () => say("Main's disk has become read-only; PostgreSQL is ended, so that another server can take over."),
   },
   {
     rule: 90,

@@ -88,3 +88,16 @@ test('after a reboot, a read-only main compares its WAL before it hands over, an
   expect(ruleOf({ self, database: { ...readOnly, endOfWal: null } })).not.toBe(90);
   expect(ruleOf({ self, database: { endOfWal: null } })).toBe(90);
 });
+
+test('main ends a PostgreSQL on a read-only disk only if a secondary may take over', () => {
+  const database = { isDiskReadOnly: true };
+  expect(asMain({ database })).toMatchObject({ rules: [92], actions: [{ kind: 'end_database' }] });
+  const refusals: Changes[] = [
+    { database, policy: { autoFailover: false } },
+    { database, peer: { mayTakeOver: false } },
+    { database: { ...database, standbySignal: false } },
+    { database: { ...database, ...readOnly } },
+    { database: { isDiskReadOnly: false } },
+  ];
+  for (const changes of refusals) expect(asMain(changes).rules).not.toContain(92);
+});

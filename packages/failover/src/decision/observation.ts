@@ -124,6 +124,8 @@ export interface DatabaseFacts {
   readonly disks?: readonly DiskSpace[];
   /** PostgreSQL runs, and cannot fill a new file. Missing: it can, or it does not run. */
   readonly noRoom?: NoRoom | undefined;
+  /** Main: the file system of the data or the WAL has become read-only. */
+  readonly isDiskReadOnly?: boolean;
   /** Main: standby.signal is in the data directory (docs/safety.md#fail-safe). null: not checked yet. */
   readonly standbySignal: boolean | null;
   /** Main with an arbiter: the guard (docs/safety.md#guard) runs. null: not checked yet. */

@@ -1,4 +1,5 @@
 /** Watches the state of the simulated PostgreSQL, as often as the panel's real watch does. */
+import { Defect } from '@proxpanel/contracts/defect';
 import type { ClockPort, DatabaseView, DatabaseWatchPort } from '@proxpanel/cluster/ports/ports';
 import type { Service } from '@proxpanel/cluster/loops/service';
 import { say } from '@proxpanel/contracts/messages/say';
@@ -55,6 +56,7 @@ export function createDatabaseWatch(
     view: () => view,
     look,
     takeCorruption: () => null,
+    crashIfReadOnly: () => Promise.reject(new Defect('No disk is read-only here.')),
     inspectFiles: () => Promise.resolve({ createdAt: new Date(0).toISOString(), checksumFailure: null }),
     suspendConnections() {
       isSuspended = true;

@@ -39,6 +39,11 @@ export class PowerLossDisk {
     await runChecked(['perl', '-e', SHUT_DOWN, this.directory]);
   }
 
+  /** Makes the file system read-only, as ext4 does after an error. */
+  async turnReadOnly(): Promise<void> {
+    await runChecked(['mount', '-o', 'remount,abort', this.directory]);
+  }
+
   /** Makes every write hang while `work` runs. */
   async whileFrozen(work: () => Promise<void>): Promise<void> {
     const env = { ...plainEnvironment, DISK: this.directory };

@@ -12,6 +12,7 @@ import { BEING_STOPPED_SENTENCE, clientConfig } from './pool.ts';
 import pTimeout from 'p-timeout';
 import type { DatabaseFiles } from '@proxpanel/cluster/ports/database-files';
 import type { Damage } from '@proxpanel/contracts/cluster/damage';
+import { crashIfReadOnly } from '../server/probe-disk.ts';
 import { inspectFiles } from './inspect-files.ts';
 
 export interface DatabaseWatch extends DatabaseWatchPort {
@@ -122,6 +123,10 @@ class Watch implements DatabaseWatch {
     const files = await inspectFiles(cluster);
     await damage.tryFiles(cluster);
     return files;
+  }
+
+  crashIfReadOnly(): Promise<void> {
+    return crashIfReadOnly(this.#options.connections);
   }
 
   async suspendConnections(): Promise<() => void> {
