@@ -42,7 +42,7 @@ export async function measureAccounting(provider: Provider): Promise<void> {
   const turns = [...rates];
   for (let round = 0; round < FAST_ROUNDS; round += 1) {
     say(`accounting: round ${String(round + 1)}`);
-    for (const [radius, samples] of turns) samples.push(await runRound(provider, radius));
+    for (const [radius, samples] of turns) samples.push((await runRound(provider, radius)).overall);
     turns.reverse();
   }
   for (const [radius, what, minRatio] of [
@@ -72,8 +72,8 @@ export async function measureSlowAccounting(provider: Provider): Promise<void> {
   report({
     what: `accounting: ${String(SLOW_LINK_MS)} ms link`,
     unit: '/s',
-    samples: [await runRound(provider, present)],
-    baseline: { what: 'last release', samples: [await runRound(provider, released)] },
+    samples: [(await runRound(provider, present)).withBacklog],
+    baseline: { what: 'last release', samples: [(await runRound(provider, released)).withBacklog] },
     goal: `≥ ${String(SLOW_LINK_GOAL)}`,
     isMet: ({ median }) => median >= SLOW_LINK_GOAL,
   });
@@ -81,11 +81,16 @@ export async function measureSlowAccounting(provider: Provider): Promise<void> {
   await present.configure();
 }
 
-/**
- * Sends a Start, two interim updates and a Stop for each session, faster than main can take them. Returns the records a second that
- * main stores while all spools have a backlog: at the start the readers connect, and at the end only the fullest spools still work.
- */
-async function runRound({ cluster, subscribers }: Provider, radius: RadiusServer): Promise<number> {
+/** In records a second. */
+interface Rates {
+  /** From the first request until the spools are empty. It counts all CPU time, which is the limit on a fast link. */
+  readonly overall: number;
+  /** While all spools have a backlog. At the start the readers connect, and at the end only the fullest spools still work. */
+  readonly withBacklog: number;
+}
+
+/** Sends a Start, two interim updates and a Stop for each session, faster than main can take them. */
+async function runRound({ cluster, subscribers }: Provider, radius: RadiusServer): Promise<Rates> {
   const { postgres } = (await cluster.main()).server;
   const name = randomUUID();
   const [last] = await postgres.query<{ id: string }>('SELECT coalesce(max(radacctid), 0) AS id FROM radacct');
@@ -107,11 +112,13 @@ async function runRound({ cluster, subscribers }: Provider, radius: RadiusServer
     const [from, to] = [await waitForShare(0.1), await waitForShare(0.8)];
     return (to.records - from.records) / ((to.atMs - from.atMs) / 1_000);
   };
-  const [rate] = await Promise.all([measure(), sendRecords(radius, name, subscribers)]);
+  const beganMs = performance.now();
+  const [withBacklog] = await Promise.all([measure(), sendRecords(radius, name, subscribers)]);
   await drain([radius]);
+  const overall = RECORDS / ((performance.now() - beganMs) / 1_000);
   const stored = await countStored();
   if (stored !== RECORDS) throw new Error(`Main has ${String(stored)} of ${String(RECORDS)} records.`);
-  return rate;
+  return { overall, withBacklog };
 }
 
 async function sendRecords(radius: RadiusServer, name: string, subscribers: number): Promise<void> {
