@@ -16,7 +16,11 @@ import { runChecked } from '@proxpanel/adapters/host/run-program';
 const RETRY_MS = 15_000;
 const LIMIT_MS = 600_000;
 
-export function createRadiusFollower(environment: Environment, ports: Pick<Ports, 'log' | 'nodeFile'>): Task {
+export function createRadiusFollower(
+  environment: Environment,
+  ports: Pick<Ports, 'log' | 'nodeFile'>,
+  run: typeof runCommand = runCommand,
+): Task {
   let followed: string | null = null;
   let isFirst = true;
   let hasFailed = false;
@@ -29,10 +33,14 @@ export function createRadiusFollower(environment: Environment, ports: Pick<Ports
         // A failed update is not repeated, because each try may restart FreeRADIUS.
         const option = isFirst ? '--refresh' : '--members';
         isFirst = false;
-        const said = await runCommand(environment, option, signal);
+        // The command reads node.json itself. If an address changes and changes back meanwhile, it may have read the other one.
+        const seen = new Set([members]);
+        const stopWatching = ports.nodeFile.onChange((file) => void seen.add(membersKey(file)));
+        followed = null;
+        const said = await run(environment, option, signal).finally(stopWatching);
         if (said === null) await reportUnreachable(environment, members);
         else ports.log.info({ output: said.trim() }, "FreeRADIUS' configuration was checked");
-        followed = members;
+        if (seen.size === 1) followed = members;
       }
       hasFailed = false;
     },
