@@ -7,7 +7,7 @@ module.exports = [
   ['ports'],
   ['state'],
   ['operations', 'observing', 'scripts', 'parity', 'radius'],
-  ['lease'],
+  ['lease', 'copy-wait'],
   ['peers', 'readiness'],
   ['replication'],
   ['membership', 'promotion'],

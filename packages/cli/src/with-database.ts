@@ -7,6 +7,7 @@ import { createLogger } from '@proxpanel/adapters/log';
 import { createConnections, type Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import { switchToOwnerOf } from './cli-environment.ts';
 import { clock } from './clock.ts';
+import { openCopyWait, type CommandsCopyWait } from './copy-wait.ts';
 import { prepareDatabase } from '@proxpanel/adapters/postgres/panel-store/panel-role';
 
 export interface DatabaseWork {
@@ -26,7 +27,7 @@ export interface DatabaseWork {
  */
 export async function withDatabase<Result>(
   { environment, program, readOnlySentence }: DatabaseWork,
-  work: (connections: Connections) => Promise<Result>,
+  work: (connections: Connections, copyWait: CommandsCopyWait) => Promise<Result>,
 ): Promise<Result> {
   const { databaseUrl, panelDatabaseUrl, stateDir } = environment;
   const log = createLogger('warn');
@@ -38,13 +39,15 @@ export async function withDatabase<Result>(
     throw new Fault('STARTING', 'The panel has not prepared its database yet; try again in a moment.');
   }
   const connections = createConnections({ databaseUrl, panelDatabaseUrl, nodeFile, clock, log });
+  const copyWait = openCopyWait(environment, nodeFile, connections.cluster);
   try {
     const outcome = await prepareDatabase({ connections, nodeFile, log, radius: null });
     if (outcome === 'in_recovery' && readOnlySentence !== null) {
       throw new Fault('READ_ONLY', readOnlySentence);
     }
-    return await work(connections);
+    return await work(connections, copyWait);
   } finally {
+    await copyWait.close();
     await connections.close();
     if (lock.taken) lock.release();
   }

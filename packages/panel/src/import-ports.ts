@@ -56,8 +56,11 @@ export interface ImportTransaction {
   /** Keeps rows for `save`, in the file's order. Locks and changes no subscriber. Faults: BUSY, NOT_AVAILABLE. */
   stage(rows: readonly PlannedRow[]): Promise<void>;
   /** Faults: BUSY while another import saves; DUPLICATE or ROW_CHANGED if somebody was faster. */
-  save(actor: string, onSaved: (rows: number) => void): Promise<void>;
+  save(actor: string, onSaved: (rows: number) => Promise<void>): Promise<void>;
 }
+
+/** Waits until a second server lacks at most `slackBytes` of what was written. false: a commit may be lost with this server's role. */
+export type AwaitCopy = (slackBytes: number) => Promise<boolean>;
 
 /** Faults: READ_ONLY, DATABASE_DOWN. */
 export interface ImportStore {

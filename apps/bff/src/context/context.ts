@@ -43,6 +43,7 @@ import { createPostgresControl } from '@proxpanel/adapters/host/postgres/postgre
 import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
 import { createRelay } from '../http/forwarding/writes/relay.ts';
 import { createApp, type App } from '../http/app.ts';
+import { awaitCopy } from '@proxpanel/cluster/copy-wait/await-copy';
 import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createLoops, type ServerParts } from '@proxpanel/cluster/loops/loop';
 import { LOOPS } from '@proxpanel/cluster/loops/loop-table';
@@ -134,6 +135,7 @@ export async function createContext(
     commands: outside.own.commands,
     images: outside.uploads,
     takesWrites: () => cluster.roles.view().writesAllowed,
+    awaitCopy: (slackBytes) => awaitCopy(cluster, slackBytes),
     tellMain: (revocations) => sendRevocations(cluster, revocations),
     tellMainOfSignIns: (signIns) => sendSignIns(cluster, signIns),
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
@@ -272,6 +274,11 @@ function createRoutes(
     browsers: panel.browsers,
     apiTokens: panel.apiTokens,
     keyedWrites: panel.keyedWrites,
+    copyWait: {
+      clock: cluster.clock,
+      takesWrites: () => cluster.roles.view().writesAllowed && cluster.database.view().state === 'writable',
+      awaitCopy: () => awaitCopy(cluster),
+    },
     peerAuth: withCallerChecks(outside.peerAuth, cluster),
     isSecondary: () => cluster.roles.view().configured === 'secondary',
     forwardToMain: forwardCall,

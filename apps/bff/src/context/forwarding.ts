@@ -41,6 +41,7 @@ export function connectWriteForwarding(cluster: ClusterContext, panel: Panel, po
     makeKey: () => cluster.random.uuid(),
     isSwitching,
     route: () => writeRouteOf(nodeFile.get().membership, roles.view(), isSwitching()),
+    mainUrl: () => roles.view().mainApiUrl,
     onRoleChange: (listener) => roles.onChange(listener),
     flushPosition: () => readFlushLsn(pool).catch(nullOnFault),
     async replayPosition() {

@@ -7,6 +7,7 @@ import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import type { PanelFactsPort } from '@proxpanel/cluster/ports/ports';
 import type { Register } from '../http/endpoints/call.ts';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
+import type { AwaitCopy } from '@proxpanel/panel/import-ports';
 import type { ImageStore } from '@proxpanel/panel/ports';
 import { routerLine } from '@proxpanel/panel/routers/router-lines';
 import { createAuditTrail } from '@proxpanel/adapters/postgres/panel-store/audit';
@@ -45,6 +46,7 @@ const REDIS_TIMEOUT_MS = 1_000;
 
 export interface PanelSurroundings extends AccessSurroundings {
   readonly images: ImageStore;
+  readonly awaitCopy: AwaitCopy;
 }
 
 /** The facts about the cluster that the panel's own parts may use. */
@@ -82,6 +84,7 @@ export async function createPanel(surroundings: PanelSurroundings) {
     subscribers: createSubscriberStore(connections.panel),
     imports: createImportStore(connections.panel),
     takesWrites: surroundings.takesWrites,
+    awaitCopy: surroundings.awaitCopy,
     services: createServiceStore(connections.panel),
     devices: createNasStore(connections.panel),
     records: createRecordStore(connections.panel),

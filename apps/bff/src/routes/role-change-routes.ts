@@ -1,4 +1,6 @@
 /** Routes with which an admin changes who is main, or who may be (docs/api.md, docs/safety.md). */
+import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
+import { awaitCopy } from '@proxpanel/cluster/copy-wait/await-copy';
 import { confirmMainOff } from '@proxpanel/cluster/promotion/confirm-main-off';
 import { allowAsync } from '@proxpanel/cluster/replication/allow-async';
 import { claimMain } from '@proxpanel/cluster/promotion/claim-main';
@@ -33,6 +35,10 @@ export function registerRoleChangeRoutes(register: Register, context: ClusterCon
   });
   register('endDemotion', async () => {
     await status.after(() => endDemotion(context));
+    return ok;
+  });
+  register('awaitCopy', async ({ body }) => {
+    if (!(await awaitCopy(context, body.slack_bytes))) throw outcomeUnknown();
     return ok;
   });
   register('allowAsync', async ({ body, user }) => {

@@ -15,7 +15,16 @@ export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
   [WRITES_NO_ROW]: ['refresh', 'testConnection', 'connectionChecks', 'preflight', 'scriptCredential'],
   [OF_THE_CLUSTER]: [
     ...(['promote', 'claimMain', 'demote', 'endDemotion', 'acknowledgeFailover', 'confirmMainOff'] as const),
-    ...(['hold', 'endHold', 'allowAsync', 'rehearse', 'changePlacement', 'renameNode', 'changeAddress'] as const),
+    ...([
+      'hold',
+      'endHold',
+      'allowAsync',
+      'awaitCopy',
+      'rehearse',
+      'changePlacement',
+      'renameNode',
+      'changeAddress',
+    ] as const),
     ...(['settleLines', 'namePanel', 'dismissDamage', 'renewScript', 'scriptPhase'] as const),
     ...(['heartbeat', 'prepare', 'grant', 'discard', 'promise', 'confirmMain', 'announce'] as const),
     ...(['noteServing', 'noteHold', 'noteChange'] as const),

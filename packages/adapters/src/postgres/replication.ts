@@ -32,6 +32,7 @@ import { readTextOrder } from './server/collation.ts';
 import { findUnknownTimeZone } from './server/time-zone.ts';
 import { createKeepTls, membersByTls } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
+import { readFlushPositions } from './server/visible-position.ts';
 import { createPositionsReader } from './server/wal-positions.ts';
 import { readWalRetention } from './server/wal-retention.ts';
 
@@ -48,6 +49,7 @@ export function createReplication(
 ): ReplicationPort {
   return {
     positions: createPositionsReader(pool, clock),
+    flushPositions: () => readFlushPositions(pool),
     limits: () => readLimits(pool),
     textOrder: () => readTextOrder(pool),
     unknownTimeZone: () => findUnknownTimeZone(pool),

@@ -101,8 +101,13 @@ async function importFile(
     onProgress: createProgressPrinter(),
   };
   const readOnlySentence = 'This server is read-only. Import on the main server.';
-  return withDatabase({ environment, program: 'proxpanel-cluster import', readOnlySentence }, async ({ panel }) => {
-    const deps = { imports: createImportStore(panel), seal: createColumnSeal(environment.panelEncryptionKey) };
+  const work = { environment, program: 'proxpanel-cluster import', readOnlySentence };
+  return withDatabase(work, async ({ panel }, { awaitCopy }) => {
+    const deps = {
+      imports: createImportStore(panel),
+      seal: createColumnSeal(environment.panelEncryptionKey),
+      awaitCopy,
+    };
     for (;;) {
       const report = await importSubscribers(deps, { ...job, options: parseInput(importQuerySchema, query) });
       if (report.question === null || !terminal.interactive || flags.json === true) return report;

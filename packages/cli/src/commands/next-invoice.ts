@@ -20,8 +20,11 @@ export async function runNextInvoice(environment: Environment, terminal: Termina
   const actor = actorOfHost();
   const readOnlySentence = 'This server is read-only. Run this on main.';
   const work = { environment, program: 'proxpanel-cluster next-invoice', readOnlySentence };
-  const next = await withDatabase(work, async ({ cluster }) => {
-    if (wanted !== undefined) await raiseNextInvoiceId(cluster, wanted, actor);
+  const next = await withDatabase(work, async ({ cluster }, copyWait) => {
+    if (wanted !== undefined) {
+      await raiseNextInvoiceId(cluster, wanted, actor);
+      await copyWait.requireCopy();
+    }
     return readNextInvoiceId(cluster);
   });
   terminal.say(`The next invoice is ${invoiceNumberOf(next)}.`);

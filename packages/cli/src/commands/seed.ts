@@ -29,9 +29,11 @@ export async function runSeed(environment: Environment, terminal: Terminal, opti
     readOnlySentence: "A secondary server is read-only: fill the main server's database, and it appears here.",
   };
   const wish = { ...options, actor: actorOfHost(), onProgress: reportProgress(options.subscribers) };
-  const { before, added, madePassword } = await withDatabase(work, (connections) =>
-    seedPanel({ connections, seal }, wish),
-  );
+  const { before, added, madePassword } = await withDatabase(work, async (connections, copyWait) => {
+    const seeded = await seedPanel({ connections, seal }, wish);
+    await (seeded.madePassword === null ? copyWait.requireCopy() : copyWait.awaitCopyBriefly());
+    return seeded;
+  });
   if (added === 0) {
     terminal.say(`All ${String(before)} made-up subscribers are there already; nothing was added.`);
     return;

@@ -62,7 +62,10 @@ async function createToken(environment: Environment, name: string, { scope, days
     program: 'proxpanel-cluster token create',
     readOnlySentence: 'This server is a secondary; create the token on the main server, and it works here too.',
   };
-  await withDatabase(work, ({ panel }) => createTokenStore(panel).insert(row));
+  await withDatabase(work, async ({ panel }, copyWait) => {
+    await createTokenStore(panel).insert(row);
+    await copyWait.awaitCopyBriefly();
+  });
   process.stdout.write(`${token}\n`);
   process.stderr.write(`The token is valid until ${row.expires_at}. It is not shown again.\n`);
 }

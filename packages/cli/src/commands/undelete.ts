@@ -5,6 +5,7 @@ import type { Connections } from '@proxpanel/adapters/postgres/connections/conne
 import { readExport } from '@proxpanel/adapters/postgres/undelete/read-export';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { actorOfHost } from '../cli-environment.ts';
+import type { CommandsCopyWait } from '../copy-wait.ts';
 import { decodeEnvFile, parseEnvFile } from '../env-file.ts';
 import { printable } from '../import/report-lines.ts';
 import { previewLines, resultLines } from '../undelete/plan-lines.ts';
@@ -41,7 +42,10 @@ export function addUndeleteCommands(program: Command, host: Host): void {
     });
 }
 
-function onMain<Result>(environment: Environment, work: (database: Connections) => Promise<Result>): Promise<Result> {
+function onMain<Result>(
+  environment: Environment,
+  work: (database: Connections, copyWait: CommandsCopyWait) => Promise<Result>,
+): Promise<Result> {
   const readOnlySentence = 'This server is read-only. Run this on main, with a copy of the backup.';
   return withDatabase({ environment, program: 'proxpanel-backup undelete', readOnlySentence }, work);
 }
@@ -56,7 +60,11 @@ async function runStep(environment: Environment, step: (typeof STEPS)[number], b
   };
   const audit = step === 'save' ? { actor: actorOfHost(), backup } : null;
   const saved = await readExport(lines);
-  const plan = await onMain(environment, (database) => undelete(database, saved, seals, audit));
+  const plan = await onMain(environment, async (database, copyWait) => {
+    const done = await undelete(database, saved, seals, audit);
+    if (step === 'save') await copyWait.requireCopy();
+    return done;
+  });
   const report = step === 'save' ? resultLines(plan) : previewLines(plan, step === 'dry-run');
   if (step === 'dry-run') report.push('Dry run: nothing was changed.');
   await printWhole(`${report.map(printable).join('\n')}\n`);

@@ -38,8 +38,9 @@ export async function turnOffSecondFactor(environment: Environment, username: st
     program: 'proxpanel-cluster user second-factor',
     readOnlySentence: 'This server is a secondary; change the user on the main server.',
   };
-  await withDatabase(work, async ({ panel }) => {
+  await withDatabase(work, async ({ panel }, copyWait) => {
     const user = await createUserStore(panel).change(username, { secondFactor: null }, actorOfHost());
+    await copyWait.requireCopy();
     process.stdout.write(`${username} signs in with the password alone.\n`);
     await warnIfOutdated(panel, user);
   });
@@ -61,15 +62,17 @@ export async function changeUser(
     program: `proxpanel-cluster user ${change}`,
     readOnlySentence: 'This server is a secondary; change the user on the main server.',
   };
-  await withDatabase(work, async ({ panel }) => {
+  await withDatabase(work, async ({ panel }, copyWait) => {
     const users = createUserStore(panel);
     if (change === 'password') {
       const { passwordHash, madePassword } = await newPassword(await passwordFromInput());
       await users.change(username, { passwordHash }, actor);
+      await (madePassword === null ? copyWait.requireCopy() : copyWait.awaitCopyBriefly());
       process.stdout.write(`${username} has a new password${shownOnce(madePassword)}.\n`);
       return;
     }
     const user = await users.change(username, change === 'sign-out' ? {} : { isActive: change === 'enable' }, actor);
+    await copyWait.requireCopy();
     const done = {
       disable: 'can no longer sign in',
       enable: 'can sign in again',
@@ -105,12 +108,13 @@ export async function addUser(environment: Environment, username: string, roleTe
     program: 'proxpanel-cluster user add',
     readOnlySentence: 'This server is a secondary; add the user on the main server, and it appears here.',
   };
-  await withDatabase(work, async (connections) => {
+  await withDatabase(work, async (connections, copyWait) => {
     const password = await passwordFromInput();
     const created = await createUser(
       { users: createUserStore(connections.panel) },
       { username, role: role.data, password },
     );
+    await (created.madePassword === null ? copyWait.requireCopy() : copyWait.awaitCopyBriefly());
     const shown =
       created.madePassword === null ? '' : ` with the password ${created.madePassword} (it is not shown again)`;
     process.stdout.write(`Added ${role.data} ${created.username}${shown}.\n`);

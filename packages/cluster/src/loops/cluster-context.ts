@@ -3,6 +3,7 @@
  * code that starts them, use this type. Every other folder has a smaller type in its own `context.ts`.
  */
 import { createChecklistMemory } from '../checklist/context.ts';
+import { createCopyWaitMemory, type CopyWaitMemory } from '../copy-wait/context.ts';
 import { createHeartbeatMemory } from '../heartbeat/context.ts';
 import { createLeaseMemory } from '../lease/context.ts';
 import { createMembershipMemory } from '../membership/context.ts';
@@ -19,7 +20,7 @@ import { createStatusMemory, type StatusContext } from '../status/context.ts';
 import { createSwitchoverMemory } from '../switchover/context.ts';
 import { createTickMemory, type TickContext } from '../tick/context.ts';
 
-export type ClusterMemory = StatusContext['memory'] & TickContext['memory'];
+export type ClusterMemory = StatusContext['memory'] & TickContext['memory'] & CopyWaitMemory;
 
 export interface ClusterContext extends StatusContext, TickContext, Ports {
   readonly memory: ClusterMemory;
@@ -32,6 +33,7 @@ export function createClusterMemory(): ClusterMemory {
     ...createParityMemory(),
     ...createRadiusMemory(),
     ...createLeaseMemory(),
+    ...createCopyWaitMemory(),
     ...createPeersMemory(),
     ...createReadinessMemory(),
     ...createReplicationMemory(),

@@ -163,6 +163,7 @@ export async function followDatabase(context: ClusterContext, signal: AbortSigna
     memory.wasStoppedInOrder = false;
     memory.standbySignal = null;
     memory.endOfWal = null;
+    if (view.state === 'writable') memory.handover.hasGivenAllWal = false;
     for (const contact of memory.peerContacts.values()) contact.confirmsMain = null;
   });
   // The panel shuts the gate before each fence and demotion, which are crashes to PostgreSQL too.

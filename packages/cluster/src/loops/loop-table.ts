@@ -4,6 +4,7 @@
  */
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { updateChecklist } from '../checklist/update-checklist.ts';
+import { watchCopy } from '../copy-wait/watch-copy.ts';
 import { evaluateNodes } from '../heartbeat/evaluate-nodes.ts';
 import { readArbiter } from '../lease/read-arbiter.ts';
 import { resumeDisbanding } from '../membership/end-protection.ts';
@@ -180,6 +181,7 @@ export const LOOPS: readonly Loop[] = [
   { name: 'urgent probe', intervalMs: 1_000, tick: withMemberList(probeWhenUrgent) },
   { name: 'silent main', intervalMs: 1_000, tick: watchSilentMain, restsWhile: notSecondary },
   { name: 'durability', intervalMs: 500, tick: watchDurability, restsWhile: notMain },
+  { name: 'copy wait', intervalMs: 1_000, tick: watchCopy },
   { name: 'arbiter', intervalMs: arbiterPauseMs, tick: readArbiter, runsIf: hasArbiter },
   { name: 'arbiter watch', run: watchArbiter, runsIf: hasArbiter },
   { name: 'guard', intervalMs: 100, tick: tellGuard, runsIf: hasArbiter },

@@ -166,6 +166,8 @@ interface DecisionFacts {
   readonly arbiter: ArbiterMemory;
   isolation: IsolationMemory;
   lease: HeldLease | null;
+  /** Main: since when replies wait for a new renewal of the lease (docs/safety.md#alone). */
+  renewalWantedMs: BootMs | null;
   guardAlive: boolean | null;
   /** The last deadline that this server gave to the guard (boot clock, ms). */
   guardDeadlineMs: BootMs | null;
@@ -270,6 +272,7 @@ export function createObservingMemory(): ObservingMemory {
     },
     isolation: createIsolationMemory(),
     lease: null,
+    renewalWantedMs: null,
     guardAlive: null,
     guardDeadlineMs: null,
     standbySignal: null,

@@ -107,6 +107,7 @@ function selfFacts(context: ObservingContext, membership: Membership): SelfFacts
     overridden: isArbiterOverridden(membership) && membership.main_node_id === membership.node_id,
     lease: lease === null ? null : { renewedMs: lease.renewedMs, ttlMs: lease.ttlMs, lost: lease.lost },
     isRenewalUnanswered: lease?.isUnanswered === true && context.nodeFile.lastWriteFailed?.() !== true,
+    renewalWantedMs: context.memory.renewalWantedMs ?? undefined,
     machineRestarted: ownEnd !== null && ownEnd.boot.boot_id !== context.clock.bootId(),
     keptEndLsn: ownEnd === null ? null : parseLsn(ownEnd.lsn),
   };

@@ -29,6 +29,12 @@ export interface WalSender {
   readonly replyAgeMs: number | null;
 }
 
+/** How far main and its standbys have flushed WAL. Every commit so far lies before `flushLsn`. */
+export interface FlushPositions {
+  readonly flushLsn: bigint;
+  readonly senders: readonly Pick<WalSender, 'applicationName' | 'state' | 'flushLsn'>[];
+}
+
 /** pg_stat_wal_receiver. */
 export interface WalReceiver {
   readonly status: string;
@@ -91,6 +97,8 @@ export interface SettingPending {
 /** Everything that the panel does to the local PostgreSQL itself, as superuser. */
 export interface ReplicationPort extends ReceiverPort, ReportPort, TlsPort {
   positions(): Promise<WalPositions>;
+  /** Cheap enough to poll every few milliseconds. null in recovery. */
+  flushPositions(): Promise<FlushPositions | null>;
   limits(): Promise<PostgresLimits>;
   textOrder(): Promise<TextOrderFacts>;
   /** Returns the business time zone and its substitute, if this server's tzdata lacks the name. */

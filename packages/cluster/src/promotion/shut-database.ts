@@ -24,7 +24,8 @@ export const shutDatabase: RunStep<PromotionContext> = async (context, operation
   const shut = await shutBy(context, requireHandover(context, 'main', operation.id), signal);
   const lastLsn = formatLsn(shut.lsn);
   const { isCheckpoint, isProvenEnd } = shut;
-  context.memory.handover.end = { operationId: operation.id, lastLsn, isCheckpoint, isProvenEnd };
+  const isEndOfWal = isProvenEnd === true || context.memory.handover.withoutRoomId !== operation.id;
+  context.memory.handover.end = { operationId: operation.id, lastLsn, isCheckpoint, isProvenEnd, isEndOfWal };
   return { detail: inTurn(shut, say('Its WAL ends at {last_lsn}.', { last_lsn: lastLsn })) };
 };
 

@@ -204,6 +204,8 @@ interface HandoverMemory {
     readonly isCheckpoint: boolean;
     /** On a full disk: PostgreSQL has reported this end in recovery. */
     readonly isProvenEnd?: true | undefined;
+    /** No commit lies after this position. Not so in going back, where it is the end of a list. */
+    readonly isEndOfWal?: boolean;
   } | null;
   /**
    * Main: the operation whose grant has run out, and that main cannot revoke by itself. The candidate does not answer, or
@@ -212,6 +214,8 @@ interface HandoverMemory {
   unheardId: string | null;
   /** Main: the operation in which an admin has ended this wait. */
   endedByAdminId: string | null;
+  /** Main: since its database last took writes, a candidate has proved that it has all WAL. */
+  hasGivenAllWal: boolean;
   /** Main: the operation that must shut the database without a checkpoint, because its disk is full. */
   withoutRoomId: string | null;
   /**
@@ -235,6 +239,7 @@ function createHandoverMemory(): HandoverMemory {
     end: null,
     unheardId: null,
     endedByAdminId: null,
+    hasGivenAllWal: false,
     withoutRoomId: null,
     givenUp: new Map(),
     listeners: new Set(),

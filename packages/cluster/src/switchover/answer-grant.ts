@@ -29,6 +29,8 @@ export async function answerGrant(
   await changeHandover(context, 'main', body.operation_id, (handover) => {
     reason = refusal(context, handover, body);
     if (reason !== null || handover.state === 'granted') return null;
+    const live = context.memory.handover;
+    live.hasGivenAllWal = live.end?.operationId === body.operation_id && live.end.isEndOfWal === true;
     return grantGiven(handover, bootInstantAfter(context, GRANT_VALID_MS + GRANT_MARGIN_MS), isDeparting(context));
   });
   if (reason !== null) {

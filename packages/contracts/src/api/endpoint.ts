@@ -23,6 +23,15 @@ export function isForPeople(access: Access): access is PeoplesAccess {
   return Object.hasOwn(rolesByAccess, access);
 }
 
+/**
+ * How a reply waits for a secondary:
+ *
+ * - `brief`: the reply has a secret that is shown once, so it is sent soon in any case.
+ * - `if_writable`: the call also works on a read-only server, which has no commit to wait for.
+ * - `in_route`: the reply is a stream that begins before the commit, so the route waits before its last line.
+ */
+export type CopyWait = 'full' | 'brief' | 'if_writable' | 'in_route' | 'none';
+
 export interface Endpoint {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   /** A path parameter is written as `:name`. Express and react-router both use this form. */
@@ -41,6 +50,8 @@ export interface Endpoint {
   readonly reply?: z.ZodType;
   readonly replyType?: string;
   readonly successStatus?: number;
+  /** Missing: see `copyWaitOf`. */
+  readonly copyWait?: CopyWait;
 }
 
 /** Returns the path with all `:name` parameters replaced. Values are escaped, so a `/` in a value cannot change the path. */

@@ -108,6 +108,8 @@ export const claimMainBodySchema = z.object({ confirm: typedNameSchema, reason: 
 /** `confirm`: the display name of the main that will stop taking writes. */
 export const demoteBodySchema = z.object({ confirm: typedNameSchema, reason: reasonTextSchema.optional() }).strict();
 export const allowAsyncBodySchema = z.object({ confirm: typedNameSchema }).strict();
+/** `slack_bytes`: how much WAL the secondary may still lack. */
+export const awaitCopyBodySchema = z.object({ slack_bytes: z.int().nonnegative().default(0) }).strict();
 
 /**
  * Main sends this to the candidate.

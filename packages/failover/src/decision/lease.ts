@@ -34,6 +34,21 @@ export function writeDeadlineMs({ self, peers, arbiter }: Observation, policy: P
   return Math.max(byLease, byPromises);
 }
 
+/**
+ * Returns whether this main may write now by a renewal, or by promises, that it has asked for after `sinceMs`
+ * (docs/safety.md#alone). A main that an admin lets write without a lease needs neither.
+ */
+export function isMainSince(observation: Observation, policy: Policy, sinceMs: number): boolean {
+  const { self, peers, nowMs } = observation;
+  const isNew = (askedMs: number | null | undefined): boolean => askedMs != null && askedMs > sinceMs;
+  const since = {
+    ...observation,
+    self: isNew(self.lease?.renewedMs) ? self : { ...self, lease: null },
+    peers: peers.map((peer) => (isNew(peer.promiseAskedMs) ? peer : { ...peer, promiseAskedMs: null })),
+  };
+  return self.overridden === true || nowMs < (writeDeadlineMs(since, policy) ?? -Infinity);
+}
+
 function promisedUntilMs(peers: Observation['peers'], policy: Policy): number | null {
   if (peers.length === 0) return null;
   let until = Infinity;

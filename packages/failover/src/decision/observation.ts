@@ -77,6 +77,8 @@ export interface SelfFacts {
   readonly lease: { readonly renewedMs: number; readonly ttlMs: number; readonly lost: boolean } | null;
   /** This server tries to renew its lease, and the last attempt has failed. Missing means false. */
   readonly isRenewalUnanswered?: boolean;
+  /** Replies wait for a renewal that begins after this time. Missing: none does. */
+  readonly renewalWantedMs?: number | undefined;
   /** Only on main: the machine has restarted since main last saved the end of its own WAL. Missing means false. */
   readonly machineRestarted?: boolean;
   /** Main: the end of its own WAL, as it last saved it in node.json. null: not known. */

@@ -89,7 +89,8 @@ export const UPKEEP_TRANSITIONS: readonly Transition[] = [
       guarded(view) &&
       !givesLeaseAway(view) &&
       !hasLostWalAndWaitsForAdmin(view) &&
-      sinceRenewalMs(view) >= renewalIntervalMs(view.policy),
+      (sinceRenewalMs(view) >= renewalIntervalMs(view.policy) ||
+        view.self.lease.renewedMs <= (view.self.renewalWantedMs ?? -Infinity)),
     actions: () => [{ kind: 'renew_lease' }],
     sentence: () => say('The lease is renewed.'),
   },

@@ -17,7 +17,7 @@ test('the event loop goes on while a file is parsed, even if its source never wa
     return bytes.subarray(offset, offset + length);
   };
   const report = await importSubscribers(
-    { imports, seal: createColumnSeal(null) },
+    { imports, seal: createColumnSeal(null), awaitCopy: () => Promise.resolve(true) },
     { read, options: { dry_run: true, update: false }, actor: 'admin', owner: null, onProgress: () => undefined },
   );
   expect(report).toMatchObject({ outcome: 'question', header_row: 1, question: { option: 'date_order' } });

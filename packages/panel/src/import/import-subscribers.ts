@@ -1,7 +1,8 @@
 /** Imports subscribers from a file: all rows or none (docs/import.md). Only one batch of rows is in memory. */
+import { IMPORT_SLACK_BYTES, outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ImportOptions, ImportProgress, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
-import type { ImportCatalog, ImportStore, PlannedRow } from '../import-ports.ts';
+import type { AwaitCopy, ImportCatalog, ImportStore, PlannedRow } from '../import-ports.ts';
 import type { Owner } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { checkBatch, type CheckedBatch } from './check-batch.ts';
@@ -20,6 +21,7 @@ type FullReport = ImportReport & Findings & { counts: Record<keyof ImportReport[
 export interface ImportDeps {
   readonly imports: ImportStore;
   readonly seal: ColumnSeal;
+  readonly awaitCopy: AwaitCopy;
 }
 
 export interface ImportJob {
@@ -32,10 +34,16 @@ export interface ImportJob {
 }
 
 /**
- * Faults: INVALID_REQUEST and BODY_TOO_LARGE for the file as a whole, NOT_AVAILABLE without the key, and those of
- * `ImportStore`. Errors in rows are in the report.
+ * Faults: INVALID_REQUEST and BODY_TOO_LARGE for the file as a whole, NOT_AVAILABLE without the key, OUTCOME_UNKNOWN,
+ * and those of `ImportStore`. Errors in rows are in the report.
  */
 export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promise<ImportReport> {
+  const report = await readAndSave(deps, job);
+  if (report.outcome === 'imported' && !(await deps.awaitCopy(0))) throw outcomeUnknown();
+  return report;
+}
+
+async function readAndSave(deps: ImportDeps, job: ImportJob): Promise<ImportReport> {
   const report: FullReport = {
     type: 'report',
     outcome: 'checked',
@@ -72,7 +80,7 @@ export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promi
 }
 
 async function run(
-  { imports, seal }: ImportDeps,
+  { imports, seal, awaitCopy }: ImportDeps,
   job: ImportJob,
   parser: FileParser,
   report: FullReport,
@@ -102,7 +110,9 @@ async function run(
     if (counts.rows !== total) throw new Fault('INVALID_REQUEST', 'The file changed while it was read.');
     if (counts.invalid > 0) return 'invalid';
     if (options.dry_run) return 'checked';
-    await transaction.save(job.actor, (done) => {
+    await transaction.save(job.actor, async (done) => {
+      // Every sale would wait behind the queue that the import builds. If the role is gone, the commit fails.
+      await awaitCopy(IMPORT_SLACK_BYTES);
       onProgress({ type: 'progress', phase: 'saving', done, total: counts.added + counts.updated });
     });
     return 'imported';

@@ -50,6 +50,12 @@ export function createReplicationPort(
       const askedMs = machine.bootMs();
       return ask(() => positionsOf(server, { askedMs, timeoutMs: walTimeoutMs(world.config), world }));
     },
+    flushPositions: () =>
+      ask(() => {
+        const asked = { askedMs: machine.bootMs(), timeoutMs: walTimeoutMs(world.config), world };
+        const { currentLsn, senders } = positionsOf(server, asked);
+        return currentLsn === null ? null : { flushLsn: currentLsn, senders };
+      }),
     createSlot: (name) => ask(() => void postgres.slots.add(name)),
     dropSlot: (name) => ask(() => void postgres.slots.delete(name)),
     setStandbySource: (source) => configure(() => void (postgres.source = source)),

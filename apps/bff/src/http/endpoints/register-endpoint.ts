@@ -11,6 +11,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { callerAddress } from '@proxpanel/panel/caller-address';
 import type { KeyedWrites } from '@proxpanel/panel/idempotency-ports';
 import { answerOnce } from './answer-once.ts';
+import { answerWhenCopied, type CopyWaitDeps } from './answer-when-copied.ts';
 import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
 import { compressReply, mayCompress } from './compress-reply.ts';
 import type { EndpointRegistry } from './endpoint-registry.ts';
@@ -35,6 +36,7 @@ export interface RegistrarDeps {
   readonly sessions: Pick<Sessions, 'verify' | 'tokenForMain'>;
   readonly apiTokens: { admit(token: string, endpoint: EndpointName): Promise<SessionUser> };
   readonly keyedWrites: KeyedWrites;
+  readonly copyWait: CopyWaitDeps;
   readonly relay: Relay;
   readonly peerAuth: PeerAuthPort;
   /** True when another server is main. Then calls that only main can carry out are sent to that server. */
@@ -140,11 +142,13 @@ async function answer(
     // A rate limit counts the request once, however often it is tried.
     for (const middleware of pending.splice(0)) await runMiddleware(middleware, request, response);
     // Only changes get a row in the audit log.
+    const write = (): Promise<unknown> =>
+      answerOnce(deps.keyedWrites, { endpoint, request, user: caller.user, body }, () =>
+        callerAddress.run(remoteAddress, route.work, call),
+      );
     const result = await (endpoint.method === 'GET'
       ? route.work(call)
-      : answerOnce(deps.keyedWrites, { endpoint, request, user: caller.user, body }, () =>
-          callerAddress.run(remoteAddress, route.work, call),
-        ));
+      : answerWhenCopied(deps.copyWait, { endpoint, body }, write));
     if (result instanceof StreamReply) return beginStream(result);
     return result instanceof RawReply ? result : RawReply.json(result);
   });

@@ -8,6 +8,7 @@ export function relayDeps(changes: Partial<RelayDeps> = {}): RelayDeps {
     nowMs: Date.now,
     makeKey: () => random.uuid(),
     route: () => 'off',
+    mainUrl: () => null,
     isSwitching: () => false,
     onRoleChange: () => () => undefined,
     send: () => Promise.reject(new Error('This test has no main.')),

@@ -43,7 +43,7 @@ export function createImportStore(panel: DatabasePool): ImportStore {
               await saveBatch(db, batch).catch(refuseTaken);
               changes.added += batch.added;
               changes.updated += batch.updated;
-              onSaved(changes.added + changes.updated);
+              await onSaved(changes.added + changes.updated);
             }
             await audit({ actor, action: 'import', entity: 'subscriber', entityId: 'csv', changes });
           },

@@ -50,6 +50,7 @@ export const accountEndpoints = {
     query: importQuerySchema,
     reply: importLineSchema,
     replyType: 'application/x-ndjson',
+    copyWait: 'in_route',
   },
   createSubscriber: {
     ...sellers,

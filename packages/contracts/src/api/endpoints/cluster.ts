@@ -202,6 +202,15 @@ export const clusterEndpoints = {
     body: change.allowAsyncBodySchema,
     reply: okReplySchema,
   },
+  awaitCopy: {
+    access: 'admin',
+    runsOn: 'any',
+    method: 'POST',
+    path: '/api/cluster/await-copy',
+    summary: 'Wait until a secondary has what this server has committed, as the reply to a write does',
+    body: change.awaitCopyBodySchema,
+    reply: okReplySchema,
+  },
   rehearse: {
     ...onMain,
     method: 'POST',

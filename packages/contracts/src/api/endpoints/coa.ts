@@ -27,6 +27,7 @@ export const coaEndpoints = {
     path: '/api/nas/:id/test',
     summary: 'Ask a router to end a session that does not exist, to see whether it answers',
     reply: coa.coaTestReplySchema,
+    copyWait: 'none',
   },
   subscriberSessions: {
     access: 'user',

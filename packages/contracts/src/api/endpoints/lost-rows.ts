@@ -39,6 +39,7 @@ export const lostRowEndpoints = {
     summary: 'Add one of these rows to main. A second call changes nothing',
     body: lostRows.addLostRowBodySchema,
     reply: lostRows.addLostRowReplySchema,
+    copyWait: 'full',
   },
   rowConflicts: {
     ...onMain,
@@ -55,6 +56,7 @@ export const lostRowEndpoints = {
     summary: 'Add all new business rows to main, or preview that. No row is added twice',
     body: lostRows.addAllRowsBodySchema,
     reply: lostRows.addAllRowsReplySchema,
+    copyWait: 'full',
   },
   answerDuplicates: {
     ...onMain,
@@ -63,6 +65,7 @@ export const lostRowEndpoints = {
     summary: 'Give one answer for many rows that main may have already. No row is added twice',
     body: decisions.answerDuplicatesBodySchema,
     reply: lostRows.addAllRowsReplySchema,
+    copyWait: 'full',
   },
   addingProgress: {
     ...onMain,
@@ -85,6 +88,7 @@ export const lostRowEndpoints = {
     summary: 'Do without one of these rows, or all that main still lacks. They stay in the list',
     body: lostRows.giveUpRowsBodySchema,
     reply: lostRows.giveUpRowsReplySchema,
+    copyWait: 'full',
   },
   rejoinMember: {
     ...onMain,

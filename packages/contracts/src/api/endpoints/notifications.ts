@@ -21,6 +21,7 @@ export const notificationEndpoints = {
     body: notifications.channelBodySchema,
     reply: notifications.channelSchema,
     successStatus: 201,
+    copyWait: 'full',
   },
   changeChannel: {
     access: 'admin',
@@ -30,6 +31,7 @@ export const notificationEndpoints = {
     summary: 'Change a channel; a secret that is left out stays',
     body: notifications.channelBodySchema,
     reply: notifications.channelSchema,
+    copyWait: 'full',
   },
   removeChannel: {
     access: 'admin',
@@ -38,6 +40,7 @@ export const notificationEndpoints = {
     path: '/api/cluster/notifications/channels/:id',
     summary: 'Remove a channel',
     reply: okReplySchema,
+    copyWait: 'full',
   },
   testChannel: {
     access: 'admin',
@@ -56,6 +59,7 @@ export const notificationEndpoints = {
     summary: 'Set and test, or remove, the URL of an outside monitor',
     body: notifications.heartbeatUrlBodySchema,
     reply: notifications.heartbeatUrlReplySchema,
+    copyWait: 'full',
   },
   listDeliveries: {
     access: 'viewer',

@@ -40,6 +40,7 @@ export const panelEndpoints = {
     runsOn: 'any',
     body: emptyBodySchema,
     reply: okReplySchema,
+    copyWait: 'none',
   },
   changePassword: {
     method: 'POST',
@@ -49,6 +50,7 @@ export const panelEndpoints = {
     runsOn: 'any',
     body: auth.changePasswordBodySchema,
     reply: auth.loginReplySchema,
+    copyWait: 'brief',
   },
   endOtherSessions: {
     method: 'POST',
@@ -58,6 +60,7 @@ export const panelEndpoints = {
     runsOn: 'any',
     body: emptyBodySchema,
     reply: auth.loginReplySchema,
+    copyWait: 'brief',
   },
   listSessions: {
     access: 'user',
@@ -74,6 +77,7 @@ export const panelEndpoints = {
     path: '/api/auth/sessions/:id',
     summary: 'End one of your sessions',
     reply: okReplySchema,
+    copyWait: 'none',
   },
   readSecondFactor: {
     access: 'user',
@@ -91,6 +95,7 @@ export const panelEndpoints = {
     summary: 'Ask for a code of your app at each sign-in',
     body: auth.turnOnSecondFactorBodySchema,
     reply: auth.turnOnSecondFactorReplySchema,
+    copyWait: 'brief',
   },
   turnOffSecondFactor: {
     access: 'user',
@@ -100,6 +105,7 @@ export const panelEndpoints = {
     summary: 'Sign in with the password alone',
     body: auth.turnOffSecondFactorBodySchema,
     reply: auth.loginReplySchema,
+    copyWait: 'brief',
   },
   me: {
     method: 'GET',

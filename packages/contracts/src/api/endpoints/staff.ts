@@ -66,6 +66,7 @@ export const peopleEndpoints = {
     body: tokens.createTokenBodySchema,
     reply: tokens.createTokenReplySchema,
     successStatus: 201,
+    copyWait: 'brief',
   },
   revokeToken: {
     access: 'admin',
@@ -74,5 +75,6 @@ export const peopleEndpoints = {
     path: '/api/cluster/tokens/:id',
     summary: 'End an API token on all servers',
     reply: okReplySchema,
+    copyWait: 'if_writable',
   },
 } as const satisfies Record<string, Endpoint>;

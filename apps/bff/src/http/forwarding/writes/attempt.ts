@@ -1,6 +1,7 @@
 /** One try of a request, on this server or on main, and what its result says about a repeat. */
 import { TempFile } from '@proxpanel/adapters/temp-file';
 import type { RelayedReply, RelayedRequest, RelayPort } from '@proxpanel/cluster/ports/forwarding-ports';
+import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import { RawReply, type StreamReply } from '../../endpoints/raw-reply.ts';
 import { faultOf, READ_ONLY_SENTENCE } from '../../error-mapping.ts';
@@ -95,11 +96,6 @@ export function mainUnavailable(): Attempt {
 
 export function notForwarded(code: string, sentence: string): Fault {
   return new Fault('READ_ONLY', READ_ONLY_SENTENCE, { reasons: [{ code, sentence }] });
-}
-
-export function outcomeUnknown(): Fault {
-  const sentence = 'The change may have been saved or not: look before you repeat it.';
-  return new Fault('OUTCOME_UNKNOWN', sentence, { reasons: [{ code: 'outcome_unknown', sentence }] });
 }
 
 /** Returns the reply, or throws the fault. */

@@ -1,10 +1,10 @@
 /** Tries a request on the right server until it is answered or its time is up (docs/api.md#write-forwarding). */
 import { TempFile } from '@proxpanel/adapters/temp-file';
+import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import {
   checkUnfinished,
   mainUnavailable,
   notForwarded,
-  outcomeUnknown,
   settle,
   tryHere,
   tryOnMain,
@@ -20,8 +20,8 @@ import type { WriteRoute } from '@proxpanel/cluster/ports/forwarding-ports';
 export const MAX_WAITING = { writes: 256, reads: 256, signIns: 32, imports: 3 } as const;
 /** Also the last try of a write gets this long, because a time-out makes its outcome unknown. */
 const MIN_CALL_MS = 4_000;
-/** A main that hangs may have been replaced meanwhile. Images get all the remaining time. */
-const MAX_CALL_MS = 10_000;
+/** A main that hangs may have been replaced meanwhile. */
+const MAX_READ_CALL_MS = 10_000;
 /** Enough to send the largest file at 0.5 Mbit/s, and for main's own limit on reading it. */
 const MAX_IMPORT_CALL_MS = 30 * 60_000;
 /** Well below the page's time limit: a read that is given up would leave the next one to wait again. */
@@ -31,6 +31,8 @@ const SETTLING_REFUSALS = new Set([400, 404, 409, 422]);
 
 export interface DispatchDeps extends SendDeps, WaitDeps, ReplayDeps {
   readonly route: () => WriteRoute;
+  /** null unless another server is main. */
+  readonly mainUrl: () => string | null;
   /** True during a switchover, and while the old main's PostgreSQL may still be starting. */
   readonly isSwitching: () => boolean;
   /** Renews what this server keeps outside its database, after main took a write to this path. Never rejects. */
@@ -102,25 +104,24 @@ async function tryWrite(parts: Parts, job: Job, ticket: Ticket): Promise<Attempt
 }
 
 async function forwardWrite(parts: Parts, job: Job, ticket: Ticket): Promise<Attempt> {
-  const isUpload = typeof job.request?.body === 'object';
-  const maxMs = isUpload ? Infinity : MAX_CALL_MS;
-  const attempt = await (isImport(job)
-    ? importOnMain(parts, job)
-    : tryOnMain(parts, job, Math.max(MIN_CALL_MS, Math.min(maxMs, ticket.remainingMs()))));
+  // Main's reply may wait for a slow secondary, so a write gets all the remaining time.
+  const timeoutMs = isImport(job) ? MAX_IMPORT_CALL_MS : Math.max(MIN_CALL_MS, ticket.remainingMs());
+  const attempt = await writeOnMain(parts, job, timeoutMs);
   if (attempt.outcome === 'answered' && attempt.status < 300 && job.request !== null) {
     await parts.refresh(job.request.path, await parts.replay.waitFor(attempt.position ?? null, job.signal));
   }
   return attempt;
 }
 
-/** A main that has died may never close the connection, so the wait ends when this server has replaced it. */
-async function importOnMain(parts: Parts, job: Job): Promise<Attempt> {
+/** A main that has died may never close the connection, so the wait ends when another server has replaced it. */
+async function writeOnMain(parts: Parts, job: Job, timeoutMs: number): Promise<Attempt> {
   const replaced = new AbortController();
+  const asked = parts.mainUrl();
   const stopListening = parts.onRoleChange(() => {
-    if (parts.route() === 'here') replaced.abort();
+    if (parts.route() === 'here' || (parts.mainUrl() ?? asked) !== asked) replaced.abort();
   });
   const signal = AbortSignal.any([job.signal, replaced.signal]);
-  return tryOnMain(parts, { ...job, signal }, MAX_IMPORT_CALL_MS).finally(stopListening);
+  return tryOnMain(parts, { ...job, signal }, timeoutMs).finally(stopListening);
 }
 
 async function read(parts: Parts, job: Job, ticket: Ticket): Promise<Reply> {
@@ -145,7 +146,7 @@ async function readOnMainIfBehind(parts: Parts, job: Job, ticket: Ticket): Promi
   if (route === 'here') parts.replay.forget();
   const missing = route === 'main' && job.request !== null ? await parts.replay.missing() : null;
   if (missing === null || !ticket.enter()) return null;
-  const attempt = await tryOnMain(parts, job, MAX_CALL_MS);
+  const attempt = await tryOnMain(parts, job, MAX_READ_CALL_MS);
   if (attempt.outcome === 'answered') missing.position ??= attempt.position ?? null;
   return attempt;
 }
