@@ -77,7 +77,12 @@ test('a stop that ends in time asks for nothing more than before', async () => {
   await using main = await startShutting({});
   await main.shut();
   expect(main.calls).toEqual(['suspend', 'stop', 'resume', 'latestCheckpoint']);
-  expect(main.context.memory.handover.end).toEqual({ operationId: id, lastLsn: '0/5000200', isCheckpoint: true });
+  expect(main.context.memory.handover.end).toEqual({
+    operationId: id,
+    lastLsn: '0/5000200',
+    isCheckpoint: true,
+    isEndOfWal: true,
+  });
 });
 
 test.each([
@@ -87,7 +92,12 @@ test.each([
   await using main = await startShutting({ kind: 'supervised' }, way);
   await main.shut();
   expect(main.calls).toEqual(calls);
-  expect(main.context.memory.handover.end).toEqual({ operationId: id, lastLsn: '0/5000300', isCheckpoint: false });
+  expect(main.context.memory.handover.end).toEqual({
+    operationId: id,
+    lastLsn: '0/5000300',
+    isCheckpoint: false,
+    isEndOfWal: true,
+  });
 });
 
 test('shut down, but not ended in time: the change goes on from the record of the shutdown', async () => {
@@ -96,7 +106,12 @@ test('shut down, but not ended in time: the change goes on from the record of th
   // The panel opens no connection while it reads the record of the shutdown. It does not ask for the latest checkpoint, as
   // it would for a PostgreSQL that has ended.
   expect(main.calls).toEqual(['suspend', 'shutdownRecord', 'resume']);
-  expect(main.context.memory.handover.end).toEqual({ operationId: id, lastLsn: '0/5000100', isCheckpoint: true });
+  expect(main.context.memory.handover.end).toEqual({
+    operationId: id,
+    lastLsn: '0/5000100',
+    isCheckpoint: true,
+    isEndOfWal: true,
+  });
 });
 
 test.each([

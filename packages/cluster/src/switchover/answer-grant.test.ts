@@ -42,6 +42,20 @@ test('safety.md#grant: the grant is on disk before it is sent, and a repeated qu
   expect(await answerGrant(context, question, 2)).toMatchObject({ granted: false, reason: 'The grant has run out.' });
 });
 
+// In going back, and on a full disk that ends PostgreSQL, the candidate reaches a position that is not the end of main's WAL.
+test.for([true, false])(
+  'safety.md#confirmed-writes: waiters succeed at the grant only with all WAL (%s)',
+  async (isEndOfWal) => {
+    await using main = await aShutMain();
+    const { handover } = main.context.memory;
+    handover.end = { operationId: id, lastLsn: '0/3000000', isCheckpoint: true, isEndOfWal };
+    await answerGrant(main.context, { ...question, received_lsn: '0/3000000' }, 2);
+    expect(handover.hasGivenAllWal).toBe(false);
+    await answerGrant(main.context, question, 2);
+    expect(handover.hasGivenAllWal).toBe(isEndOfWal);
+  },
+);
+
 test.each([
   ['another server asks in its name', {}, 3],
   ['it is not the candidate of this change', { candidate_node_id: 3 }, 3],

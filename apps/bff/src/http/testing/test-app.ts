@@ -88,7 +88,6 @@ export interface TestApp {
 }
 
 export interface TestAppOptions {
-  readonly awaitCopy?: () => Promise<boolean>;
   readonly webDist?: string;
   readonly logLevel?: 'trace';
   readonly trustedProxies?: string[];
@@ -185,7 +184,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const apiTokens = memoryTokens(state, { accounts, revocations, log });
   const app = createApp({
     keyedWrites: async (_request, write) => ({ reply: await write(), isReplay: false }),
-    copyWait: { clock, takesWrites: () => state.writes.allowed, awaitCopy: options.awaitCopy ?? (async () => true) },
+    copyWait: { clock, takesWrites: () => state.writes.allowed, awaitCopy: async () => true },
     apiTokens,
     log,
     clock,

@@ -100,6 +100,28 @@ test('an import stops waiting for a main that this server has replaced', async (
   expect(await statusOf(write(await importJob(), false))).toBe(504);
 });
 
+test("a write outlasts main's wait for a slow secondary, but goes to a new main at once", async () => {
+  const listeners: (() => void)[] = [];
+  const calls: [string, number][] = [];
+  let mainUrl = 'http://old';
+  const { write } = secondary([], {
+    mainUrl: () => mainUrl,
+    onRoleChange: (listener) => (listeners.push(listener), () => undefined),
+    async send(_request, timeoutMs, signal) {
+      calls.push([mainUrl, timeoutMs]);
+      mainUrl = 'http://new';
+      for (const listener of listeners.splice(0)) listener();
+      signal.throwIfAborted();
+      return reply(201);
+    },
+  });
+  expect(await statusOf(write(job(), true))).toBe(201);
+  expect(calls).toEqual([
+    ['http://old', 25_000],
+    ['http://new', expect.any(Number)],
+  ]);
+});
+
 test("an older main's empty 408 gets a sentence", async () => {
   await expect(secondary([reply(408)]).write(await importJob(), false)).rejects.toThrow('Nothing was saved');
 });
