@@ -9,8 +9,6 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openSite, type Site, type SiteOptions } from './site.ts';
 
 const LIMIT_MS = 900_000;
-/** "The last writes" are those of this time before the fault. */
-export const LAST_MS = 2_000;
 
 /** Tests a row with `async` and with `sync`, each on a new pair. */
 export function testRow(title: string, options: SiteOptions, strike: (site: Site) => Promise<void>): void {
@@ -93,7 +91,7 @@ export async function expectAccounting(site: Site): Promise<void> {
   await expectRadius(site, site.both);
 }
 
-/** Expects that the server has every acknowledged sale. With `async`, it may lack those that main made after `riskSinceMs`. */
+/** Expects that the server has every acknowledged sale. With `async`, it may lack those that main made alone, after `riskSinceMs`. */
 export async function expectKept(site: Site, server: TestServer, riskSinceMs = Infinity): Promise<void> {
   const mayBeLost = (sale: Acknowledgement): boolean =>
     !site.isSync && sale.server !== server.name && sale.heardMs > riskSinceMs;
@@ -118,8 +116,8 @@ export async function expectWhole(site: Site, main: TestServer, riskSinceMs?: nu
   await expectKept(site, main, riskSinceMs);
 }
 
-/** Like `expectWhole`, where either server may be main. Only a takeover may lose sales. */
-export async function expectWholeEitherWay(site: Site, riskSinceMs: number): Promise<void> {
+/** Like `expectWhole`, where either server may be main. */
+export async function expectWholeEitherWay(site: Site): Promise<void> {
   const { main } = await waitUntilSettled(site.pair, 180_000);
-  await expectWhole(site, main, riskSinceMs);
+  await expectWhole(site, main);
 }

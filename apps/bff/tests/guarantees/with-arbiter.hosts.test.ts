@@ -5,7 +5,6 @@
  * @module-tag long
  */
 import { expect } from 'vitest';
-import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { arbiterOf } from '@proxpanel/testbed/pair';
 import { failHalfWay } from '../support/failed-join.ts';
 import { expectRefusal } from '../support/panel-status.ts';
@@ -16,7 +15,6 @@ import {
   expectStop,
   expectTakeover,
   expectWhole,
-  LAST_MS,
   testRow,
 } from './outcomes.ts';
 import type { Site } from './site.ts';
@@ -29,13 +27,13 @@ async function expectMainAlone(site: Site): Promise<void> {
   await expectContinue(site, [site.main]);
 }
 
-async function expectFenceAndTakeover(site: Site, repair: () => Promise<void>, riskSinceMs?: number): Promise<void> {
-  await expectTakeover(site, riskSinceMs);
+async function expectFenceAndTakeover(site: Site, repair: () => Promise<void>): Promise<void> {
+  await expectTakeover(site);
   expect(await site.main.postgres.isInRecovery()).toBe(true);
   await site.work.waitForSignIn(site.main);
   await repair();
   await site.recover();
-  await expectWhole(site, site.spare, riskSinceMs);
+  await expectWhole(site, site.spare);
 }
 
 /** Expects that writes stop, once the page says so. The lease may outlast the fault by some seconds. */
@@ -55,11 +53,11 @@ async function expectPostgresStays(site: Site, during: () => Promise<void>): Pro
 }
 
 testRow("main's machine dies", { ...ARBITER, diskMb: 1_000 }, async (site) => {
-  const riskMs = (await site.cutPower(site.main)) - LAST_MS;
-  await expectTakeover(site, riskMs);
+  await site.cutPower(site.main);
+  await expectTakeover(site);
   await site.boot(site.main);
   await site.recover();
-  await expectWhole(site, site.spare, riskMs);
+  await expectWhole(site, site.spare);
 });
 
 testRow("main's panel is restarted", ARBITER, (site) =>
@@ -90,12 +88,11 @@ testRow("main's panel hangs", ARBITER, async (site) => {
 testRow('main is cut off from the secondary and the arbiter', ARBITER, async (site) => {
   const { testbed } = site.pair;
   const others = [site.spare, arbiterOf(site.pair)];
-  const riskMs = monotonicMs() - LAST_MS;
   for (const other of others) await testbed.cutLink(site.main, other);
   const repair = async (): Promise<void> => {
     for (const other of others) await testbed.healLink(site.main, other);
   };
-  await expectFenceAndTakeover(site, repair, riskMs);
+  await expectFenceAndTakeover(site, repair);
 });
 
 testRow('the link to the secondary is cut, and later the secondary is off', ARBITER, async (site) => {
@@ -190,20 +187,18 @@ testRow('the arbiter is unreachable, and the secondary is off', ARBITER, async (
 });
 
 testRow('the arbiter and main are down', ARBITER, async (site) => {
-  const [cutMs] = await Promise.all([site.cutPower(site.main), site.pair.testbed.cutHost(arbiterOf(site.pair))]);
+  await Promise.all([site.cutPower(site.main), site.pair.testbed.cutHost(arbiterOf(site.pair))]);
   await expectStop(site, [site.spare]);
   await site.promoteWithoutArbiter();
-  await expectTakeover(site, cutMs - LAST_MS);
+  await expectTakeover(site);
 });
 
 testRow('all three machines lose power', { ...ARBITER, diskMb: 1_000 }, async (site) => {
   const { main, spare, both, pair } = site;
   const arbiter = arbiterOf(pair);
-  const cutPower = async (): Promise<number> => {
-    const riskMs = monotonicMs() - LAST_MS;
+  const cutPower = async (): Promise<void> => {
     const cutArbiter = pair.testbed.cutHost(arbiter).then(() => arbiter.kill());
     await Promise.all([cutArbiter, ...both.map((server) => site.cutPower(server))]);
-    return riskMs;
   };
   const bootArbiter = (): Promise<void> => pair.testbed.healHost(arbiter).then(() => arbiter.start());
   for (const [first, last] of [
@@ -217,7 +212,7 @@ testRow('all three machines lose power', { ...ARBITER, diskMb: 1_000 }, async (s
     await expectWhole(site, main);
     await site.waitUntilProtected();
   }
-  const riskMs = await cutPower();
+  await cutPower();
   await Promise.all([site.boot(spare), bootArbiter()]);
-  await expectTakeover(site, riskMs);
+  await expectTakeover(site);
 });

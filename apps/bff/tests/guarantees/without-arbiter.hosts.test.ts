@@ -15,7 +15,6 @@ import {
   expectTakeover,
   expectWhole,
   expectWholeEitherWay,
-  LAST_MS,
   testRow,
 } from './outcomes.ts';
 import { hostOf, type Site } from './site.ts';
@@ -24,11 +23,11 @@ import { hostOf, type Site } from './site.ts';
 const CUT_LINK = { failoverAfterMs: 30_000 };
 
 testRow("main's machine dies", { diskMb: 1_000 }, async (site) => {
-  const riskMs = (await site.cutPower(site.main)) - LAST_MS;
-  await expectTakeover(site, riskMs);
+  await site.cutPower(site.main);
+  await expectTakeover(site);
   await site.boot(site.main);
   await site.recover();
-  await expectWhole(site, site.spare, riskMs);
+  await expectWhole(site, site.spare);
 });
 
 testRow('main reboots without a hand-over', { failoverAfterMs: 120_000 }, async (site) => {
@@ -39,10 +38,9 @@ testRow('main reboots without a hand-over', { failoverAfterMs: 120_000 }, async 
 });
 
 testRow("main's PostgreSQL crashes", {}, async (site) => {
-  const riskMs = monotonicMs() - LAST_MS;
   await site.main.postgres.kill();
   await site.work.waitForSignIn(site.spare);
-  await expectWholeEitherWay(site, riskMs);
+  await expectWholeEitherWay(site);
 });
 
 testRow("main's panel hangs, and later dies", {}, async (site) => {
@@ -63,12 +61,11 @@ testRow("main's disk hangs", { diskMb: 1_000 }, async (site) => {
   await expectWhole(site, site.main);
   await site.waitUntilProtected();
 
-  const riskMs = monotonicMs() - LAST_MS;
   await disk.whileFrozen(async () => {
     await site.waitForPage(site.spare, 'the advice to cut the power', ({ verdict }) => verdict.code === 'commits_hang');
     // A process that waits for a disk cannot be killed. To the spare, a cut cable is the same as a cut of the power.
     await site.pair.testbed.cutHost(site.main);
-    await expectTakeover(site, riskMs);
+    await expectTakeover(site);
   });
 });
 
@@ -116,15 +113,15 @@ testRow('the secondary is off for days', { diskMb: 2_200 }, async (site) => {
 testRow('the new main restarts while the former main is off', {}, async (site) => {
   const { spare } = site;
   const reboot = (): Promise<void> => site.shutDown(spare).then(() => site.boot(spare));
-  const riskMs = (await site.cutPower(site.main)) - LAST_MS;
-  await expectTakeover(site, riskMs);
+  await site.cutPower(site.main);
+  await expectTakeover(site);
   await reboot();
   // Longer than the 30 s after which it would resume.
   await expectStop(site, [spare], 40_000);
   await site.press(spare, 'former-main-off');
   await site.work.waitForService(spare);
   await reboot();
-  await expectTakeover(site, riskMs);
+  await expectTakeover(site);
 });
 
 testRow('the secondary loses its network', {}, async (site) => {
@@ -135,7 +132,7 @@ testRow('the secondary loses its network', {}, async (site) => {
 });
 
 testRow('the secondary loses its network, and main dies meanwhile', {}, async (site) => {
-  const riskMs = monotonicMs() - LAST_MS;
+  const riskMs = monotonicMs();
   await site.pair.testbed.cutHost(site.spare);
   await (site.isSync ? expectStop : expectContinue)(site, [site.main]);
   await site.cutPower(site.main);
@@ -176,7 +173,7 @@ testRow("main's firewall drops the secondary's calls", CUT_LINK, async (site) =>
 
 testRow('every path between the servers is cut', {}, async (site) => {
   const { main, spare, work } = site;
-  const riskMs = monotonicMs() - LAST_MS;
+  const riskMs = monotonicMs();
   await site.pair.testbed.cutLink(main, spare);
   if (site.isSync) await expectTakeover(site);
   else for (const server of [spare, main]) await work.waitForService(server);
@@ -188,8 +185,7 @@ testRow('every path between the servers is cut', {}, async (site) => {
 
 testRow('both servers lose power', { diskMb: 1_000 }, async (site) => {
   const { main, spare, both } = site;
-  const cutPower = async (): Promise<number> =>
-    Math.min(...(await Promise.all(both.map((server) => site.cutPower(server))))) - LAST_MS;
+  const cutPower = () => Promise.all(both.map((server) => site.cutPower(server)));
   await cutPower();
   await Promise.all(both.map((server) => site.boot(server)));
   await expectWhole(site, main);
@@ -204,7 +200,7 @@ testRow('both servers lose power', { diskMb: 1_000 }, async (site) => {
   await expectWhole(site, main);
   await site.waitUntilProtected();
 
-  const riskMs = await cutPower();
+  await cutPower();
   await site.boot(spare);
-  await expectTakeover(site, riskMs);
+  await expectTakeover(site);
 });

@@ -18,8 +18,8 @@ const SECRET = 'a-secret-of-the-router';
 const PASSWORD = 'a-password';
 const REGULAR = 'regular';
 const PAUSE_MS = 2_000;
-/** How long the staff wait for an answer. */
-const PATIENCE_MS = 5_000;
+/** How long the staff wait for an answer: longer than main waits for a secondary that has failed. */
+const PATIENCE_MS = 8_000;
 /** FreeRADIUS may first have to notice that a server is gone. */
 const RADIUS_STOP_MS = 15_000;
 
