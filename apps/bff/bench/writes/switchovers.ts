@@ -1,13 +1,13 @@
-/** `npm run bench:writes`: what programs notice of switchovers (docs/measured.md#writes-through-both-addresses). */
+/** What programs notice of switchovers (docs/measured.md#writes-through-both-addresses). */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Command } from 'commander';
 import { report, say } from '@proxpanel/testbed/bench-report';
 import { askForSwitchover, waitForCompletion } from '@proxpanel/testbed/ha/change-main';
 import { delayLink } from '@proxpanel/testbed/ha/delay-link';
+import type { HaCluster } from '@proxpanel/testbed/ha/ha-cluster';
 import { makeCluster } from '@proxpanel/testbed/ha/make-cluster';
 import { entryOf, StrictRouter } from '@proxpanel/testbed/router/strict-router';
-import { makeProvider, SECRET } from '../radius/provider.ts';
+import { makeProvider, SECRET, type Provider } from '../radius/provider.ts';
 import { pairOf } from '../radius/role-changes.ts';
 import { startLoad } from '../radius/steady-load.ts';
 import { startClients } from './billing-clients.ts';
@@ -17,34 +17,37 @@ const SUBSCRIBERS = 5_000;
 const SIGN_INS_PER_SECOND = 20;
 const CALM_MS = 1_000;
 
-const program = new Command('bench:writes');
-const count = (text: string): number =>
-  /^\d+$/.test(text) ? Number(text) : program.error(`"${text}" is no whole number`);
-const options = program
-  .option('--switchovers <count>', 'with forward_writes on, and again with it off', count, 20)
-  .option('--link-ms <ms>', 'round trip between the servers', count, 0)
-  .parse()
-  .opts<{ switchovers: number; linkMs: number }>();
+interface Site extends Pick<Provider, 'radiusOf'> {
+  readonly cluster: HaCluster;
+  readonly resellerId: number;
+}
 
-const environment = { TLS: 'on', FORWARD_WRITES: 'true' };
-await using cluster = await makeCluster({ control: true, databaseMb: 0, environment });
-const { radiusOf } = await makeProvider(cluster, SUBSCRIBERS);
-const [{ panel, server }, other] = await pairOf(cluster);
-const account = { username: 'billing', display_name: 'Billing', password: randomUUID() };
-const reseller = await panel.expectOk(panel.post<{ id: number }>('/api/resellers', account));
-if (options.linkMs > 0) await delayLink(cluster, options.linkMs);
-const connect = await server.run(['curl', '-so', '/dev/null', '-w', '%{time_connect}', `${other.server.url}/health`]);
-row('round trip between the servers', 'ms', [Number(connect.stdout) * 1_000]);
+export async function measureSwitchovers(switchovers: number, linkMs: number): Promise<void> {
+  const environment = { TLS: 'on', FORWARD_WRITES: 'true' };
+  await using cluster = await makeCluster({ control: true, databaseMb: 0, environment });
+  const { radiusOf } = await makeProvider(cluster, SUBSCRIBERS);
+  const [{ panel, server }, other] = await pairOf(cluster);
+  const account = { username: 'billing', display_name: 'Billing', password: randomUUID() };
+  const reseller = await panel.expectOk(panel.post<{ id: number }>('/api/resellers', account));
+  if (linkMs > 0) await delayLink(cluster, linkMs);
+  const connect = await server.run(['curl', '-so', '/dev/null', '-w', '%{time_connect}', `${other.server.url}/health`]);
+  row('round trip between the servers', 'ms', [Number(connect.stdout) * 1_000]);
 
-await measure('on', options.switchovers);
-await panel.expectOk(panel.patch('/api/cluster/settings', { forward_writes: false }));
-await measure('off', options.switchovers);
+  const site = { cluster, radiusOf, resellerId: reseller.id };
+  await measure(site, 'on', switchovers);
+  await panel.expectOk(panel.patch('/api/cluster/settings', { forward_writes: false }));
+  await measure(site, 'off', switchovers);
+}
 
-async function measure(setting: 'on' | 'off', switchovers: number): Promise<void> {
+async function measure(
+  { cluster, radiusOf, resellerId }: Site,
+  setting: 'on' | 'off',
+  switchovers: number,
+): Promise<void> {
   using router = new StrictRouter({ entries: cluster.nodes.map(radiusOf).map(entryOf), secret: SECRET });
   const endRadius = startLoad(router, SUBSCRIBERS, SIGN_INS_PER_SECOND);
   // Without forwarding, a secondary refuses every write. Those errors would say nothing about switchovers.
-  const endClients = startClients(cluster, reseller.id, CLIENTS_PER_SERVER, setting === 'on' ? 'own' : 'main');
+  const endClients = startClients(cluster, resellerId, CLIENTS_PER_SERVER, setting === 'on' ? 'own' : 'main');
   for (let round = 1; round <= switchovers; round += 1) {
     const [main, next] = await pairOf(cluster);
     await delay(CALM_MS);
