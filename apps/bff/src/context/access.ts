@@ -11,6 +11,7 @@ import { createSignInStore } from '@proxpanel/adapters/postgres/panel-store/sign
 import { createResellerStore, createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
 import { createRevocationCache } from '@proxpanel/adapters/redis/panel-revocations';
 import type { RedisConnection } from '@proxpanel/adapters/redis/redis-connection';
+import type { LearnRevocations, MainsRevocations } from '@proxpanel/cluster/peers/fetch-revocations';
 import type { ClockPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
 import { storedTokenSchema } from '@proxpanel/contracts/accounts/api-tokens';
 import { signInSchema, type Revocation, type SignIn } from '@proxpanel/contracts/accounts/sessions';
@@ -18,7 +19,7 @@ import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { createAccountList, refreshingAfterChanges } from '@proxpanel/panel/accounts/account-list';
 import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
 import { createAccountLimits } from '@proxpanel/panel/accounts/account-limits';
-import { createRevocations } from '@proxpanel/panel/accounts/revocations';
+import { createRevocations, fromWire, toWire } from '@proxpanel/panel/accounts/revocations';
 import { createSecondFactors } from '@proxpanel/panel/accounts/second-factor';
 import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
 import { createSignIns } from '@proxpanel/panel/accounts/sign-ins';
@@ -43,6 +44,7 @@ export interface AccessSurroundings {
   /** Tells main which sessions have begun on this server. Does nothing when no other server is main. */
   readonly tellMainOfSignIns: (signIns: readonly SignIn[]) => Promise<void>;
   readonly untilMembersAreKnown: () => Promise<void>;
+  readonly followMainsRevocations: (learn: LearnRevocations) => MainsRevocations;
 }
 
 /** @throws Fault HOST_FAULT if STATE_DIR cannot be used. */
@@ -59,13 +61,17 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     database: createRevocationStore(panel),
     cache: createRevocationCache(redis, nowMs),
     file: await openRevocationFile(inStateDir),
-    tellMain: (revoked) =>
-      surroundings.tellMain(
-        revoked.map(({ jti, endsAtMs }) => ({ jti, expires_at: new Date(endsAtMs).toISOString() })),
-      ),
+    tellMain: (revoked) => surroundings.tellMain(revoked.map(toWire)),
   });
+  const mainsRevocations = surroundings.followMainsRevocations((sent) => revocations.learnFromMain(sent.map(fromWire)));
   const users = createUserStore(panel);
-  const accounts = createAccountList({ ...common, users, revocations, file: await openAccountFile(inStateDir) });
+  const accounts = createAccountList({
+    ...common,
+    users,
+    revocations,
+    untilMainIsAsked: mainsRevocations.untilFetched,
+    file: await openAccountFile(inStateDir),
+  });
   const credentials = createCredentialRules({ isRevoked: list.has, takesWrites });
   const sessions = createSessions({
     nodeFile,
@@ -83,6 +89,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     commands: surroundings.commands,
     sessions,
     revocations,
+    mainsRevocations,
     signIns: createSignIns({
       ...common,
       store: createSignInStore(panel),

@@ -17,6 +17,7 @@ import { createOperationLock } from '@proxpanel/cluster/state/operation-lock';
 import { logTestNotification } from '@proxpanel/cluster/notifications/ledger';
 import { reportDefects } from '@proxpanel/cluster/status/defects';
 import { readStatus } from '@proxpanel/cluster/status/read-status';
+import { followMainsRevocations, termAsMain } from '@proxpanel/cluster/peers/fetch-revocations';
 import { holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { createRoleState } from '@proxpanel/cluster/state/role-state';
 import { sendRevocations, sendSignIns } from '@proxpanel/cluster/parity/tell-main-of-sessions';
@@ -139,6 +140,7 @@ export async function createContext(
     tellMain: (revocations) => sendRevocations(cluster, revocations),
     tellMainOfSignIns: (signIns) => sendSignIns(cluster, signIns),
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
+    followMainsRevocations: (learn) => followMainsRevocations(cluster, learn),
   });
   const radius = createRadiusPort({ clock, log, stateDir: environment.stateDir }, outside.connections);
   const readiness = await openReadinessPort(environment, outside.connections, outside.arbiter);
@@ -361,6 +363,7 @@ function panelsView(cluster: ClusterContext, relaysWrites: () => boolean): Clust
       return { allowed: writesAllowed, sentence, said, main_url: mainApiUrl };
     },
     accountsFromMainSince: () => cluster.nodeFile.get().accounts_from_main_since,
+    termAsMain: () => termAsMain(cluster),
     radiusAddress: () => addressOfMain(cluster),
     ownFigures() {
       const { cpuPercent, memoryPercent, diskPercent } = cluster.memory.resources;

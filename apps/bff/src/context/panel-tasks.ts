@@ -15,7 +15,7 @@ const PAUSE_PER_REVOCATION_MS = 0.05;
 
 /** `canAsk` returns true while the panel's database can answer queries. */
 export function createPanelTasks(
-  { accounts, revocations, signIns, apiTokens, channels }: Panel,
+  { accounts, revocations, mainsRevocations, signIns, apiTokens, channels }: Panel,
   clock: ClockPort,
   canAsk: () => boolean,
 ): Omit<ServerParts['panel'], 'coa' | 'routerWatch'> {
@@ -29,18 +29,22 @@ export function createPanelTasks(
     targets: asking(() => refreshChannels(channels, clock), channels),
     accounts: asking(() => accounts.refresh(), accounts),
     apiTokens: asking(() => apiTokens.synchronize(), apiTokens),
-    revocations: createRevocationTask(revocations, canAsk),
+    revocations: createRevocationTask({ revocations, mainsRevocations }, canAsk),
     signIns: { tick: () => signIns.synchronize(canAsk()), failure: signIns.failure },
   };
 }
 
-function createRevocationTask(revocations: Panel['revocations'], canAsk: () => boolean): Task {
+function createRevocationTask(
+  { revocations, mainsRevocations }: Pick<Panel, 'revocations' | 'mainsRevocations'>,
+  canAsk: () => boolean,
+): Task {
   let count = 0;
   return {
     pauseMs: (intervalMs) =>
       Math.min(Math.max(intervalMs, PAUSE_PER_REVOCATION_MS * count), LONGEST_REVOCATION_INTERVAL_MS),
     failure: revocations.failure,
     async tick() {
+      mainsRevocations.fetchIfDue();
       count = await revocations.synchronize(canAsk());
     },
   };

@@ -53,6 +53,8 @@ export interface PanelSurroundings extends AccessSurroundings {
 export interface ClusterFactsForPanel {
   readonly writes: () => MeReply['writes'];
   readonly accountsFromMainSince: () => string | null;
+  /** null: this server is not main. */
+  readonly termAsMain: () => number | null;
   /** The address of the present main, to which the routers send their RADIUS requests. */
   readonly radiusAddress: () => string;
   /** CPU, memory and disk of this server in percent; each is null until it has been measured. */

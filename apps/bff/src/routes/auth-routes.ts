@@ -1,6 +1,6 @@
 /**
  * Routes for signing in, staying signed in and signing out (docs/api.md#people). Secondaries also tell main which sessions
- * have begun, and which were signed out.
+ * have begun, and which were signed out. A server that returns asks main for the latter.
  */
 import type { LoginReply, MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
@@ -20,14 +20,14 @@ import {
   turnOnSecondFactor,
 } from '@proxpanel/panel/accounts/change-second-factor';
 import { signIn } from '@proxpanel/panel/accounts/sign-in';
-import type { Revocations } from '@proxpanel/panel/accounts/revocations';
+import { fromWire, toWire, type Revocations } from '@proxpanel/panel/accounts/revocations';
 import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
 
 export interface AuthRouteDeps extends ChangeAccountDeps {
   readonly browsers: Devices;
   readonly nowMs: () => number;
   readonly sessions: Pick<Sessions, 'issue' | 'renew'>;
-  readonly revocations: Pick<Revocations, 'revoke' | 'take'>;
+  readonly revocations: Pick<Revocations, 'revoke' | 'take' | 'readPage'>;
   readonly signIns: Pick<SignIns, 'note' | 'take' | 'list' | 'find'>;
   /**
    * After a join, main's accounts replace this server's own accounts. Returns the time when this happened; null: they are
@@ -36,6 +36,10 @@ export interface AuthRouteDeps extends ChangeAccountDeps {
   readonly accountsFromMainSince: () => string | null;
   /** Returns whether this server takes writes, the reason if it does not, and the address of main's page. */
   readonly writes: () => MeReply['writes'];
+  /** True when this server itself takes writes. `writes` also counts those that it forwards. */
+  readonly takesWrites: () => boolean;
+  /** null: this server is not main. */
+  readonly termAsMain: () => number | null;
   /** True when PANEL_ENCRYPTION_KEY is set. */
   readonly keepsSecrets: boolean;
 }
@@ -87,7 +91,7 @@ export function registerAuthRoutes(register: Register, deps: AuthRouteDeps): voi
     keeps_secrets: deps.keepsSecrets,
   }));
 
-  registerReports(register, deps);
+  registerMemberRoutes(register, deps);
 }
 
 function registerSecondFactor(register: Register, deps: AuthRouteDeps): void {
@@ -102,11 +106,17 @@ function registerSecondFactor(register: Register, deps: AuthRouteDeps): void {
   );
 }
 
-/** What secondaries tell main. */
-function registerReports(register: Register, deps: Pick<AuthRouteDeps, 'revocations' | 'signIns'>): void {
+/** What other members tell main, and ask it. */
+function registerMemberRoutes(register: Register, deps: AuthRouteDeps): void {
+  register('listRevocations', async ({ body }) => {
+    const term = deps.termAsMain();
+    if (term === null) throw new Fault('NOT_MAIN', 'This server is not main.');
+    const { revoked, next } = await deps.revocations.readPage(body.after);
+    return { term, takes_writes: deps.takesWrites(), revocations: revoked.map(toWire), next };
+  });
+
   register('takeRevocations', async ({ body }) => {
-    const ended = body.revocations.map(({ jti, expires_at: end }) => ({ jti, endsAtMs: Date.parse(end) }));
-    await deps.revocations.take(ended);
+    await deps.revocations.take(body.revocations.map(fromWire));
     return { ok: true as const };
   });
 

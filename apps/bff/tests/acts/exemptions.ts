@@ -12,7 +12,14 @@ const THE_REPAIR = 'It makes a list, or settles its rows.';
 
 export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
   [PART_OF_AN_ACT]: ['turnOffSecondFactor', 'takeRevocations', 'takeSignIns'],
-  [WRITES_NO_ROW]: ['refresh', 'testConnection', 'connectionChecks', 'preflight', 'scriptCredential'],
+  [WRITES_NO_ROW]: [
+    'refresh',
+    'testConnection',
+    'connectionChecks',
+    'preflight',
+    'scriptCredential',
+    'listRevocations',
+  ],
   [OF_THE_CLUSTER]: [
     ...(['promote', 'claimMain', 'demote', 'endDemotion', 'acknowledgeFailover', 'confirmMainOff'] as const),
     ...([

@@ -11,22 +11,20 @@ import { cli } from '../support/command-line.ts';
 import { expectRefusal } from '../support/panel-status.ts';
 import { promoteWhenLost, waitForEnd } from '../support/promotions.ts';
 import { meStatus, signIn } from '../support/sessions.ts';
-import { hire, keysOf, otherAnswers, passwordKey, type Admin, type Key, type ShutOut } from '../support/shut-out.ts';
+import {
+  answersWhileStarting,
+  hire,
+  keysOf,
+  otherAnswers,
+  passwordKey,
+  type Admin,
+  type ShutOut,
+} from '../support/shut-out.ts';
 
 const ROUNDS = ['start', 'no-database', 'standstill', 'diverged'] as const;
 
 const revokedIn = (server: TestServer) => server.redis.command('ZCARD', 'proxpanel:revoked');
 const accountsIn = (server: TestServer) => server.postgres.query('SELECT * FROM users ORDER BY id');
-
-/** Asks from the first moment in which the panel listens. */
-async function answersWhileStarting(server: TestServer, keys: readonly Key[], wanted: number): Promise<string[]> {
-  const eager = keys.map((key) => ({
-    ...key,
-    ask: () => waitFor(() => key.ask(server), { describe: 'the first answer', intervalMs: 10 }),
-  }));
-  const [answers] = await Promise.all([otherAnswers(server, eager, wanted), server.bff.start()]);
-  return answers;
-}
 
 describe.each([
   { who: 'several admins', isAlone: false },

@@ -57,6 +57,20 @@ export async function otherAnswers(server: TestServer, keys: readonly Key[], wan
   return answers.flatMap(({ name, status }) => (status === wanted ? [] : [`${name}: ${String(status)}`]));
 }
 
+/** Starts the panel, and asks like `otherAnswers` from the first moment in which it listens. */
+export async function answersWhileStarting(
+  server: TestServer,
+  keys: readonly Key[],
+  wanted: number,
+): Promise<string[]> {
+  const eager = keys.map((key) => ({
+    ...key,
+    ask: () => waitFor(() => key.ask(server), { describe: 'the first answer', intervalMs: 10 }),
+  }));
+  const [answers] = await Promise.all([otherAnswers(server, eager, wanted), server.bff.start()]);
+  return answers;
+}
+
 /** Adds the people and the API token of one round, and signs each in on both servers. Returns the function that shuts them out. */
 export async function hire(admin: Admin, round: string, servers: readonly [main: TestServer, other: TestServer]) {
   const [first] = servers;

@@ -1,6 +1,6 @@
 /** Tests what a caller sends, when it asks again, and what it believes (docs/safety.md#signatures). The network is in memory. */
 import { expect, test, vi } from 'vitest';
-import type { PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
+import { isSecretRefused, type PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
 import { newSecret, recordingLog } from '@proxpanel/cluster/testing/node-file';
 import { testRandom } from '@proxpanel/cluster/testing/test-clock';
 import { readRequestClaims, REPLY_HEADER, signReplyTo, TOKEN_HEADER } from './cluster-token.ts';
@@ -77,6 +77,14 @@ test.each([
   const { call, requests, onNextSecret } = aClient(refusal(403, code));
   expect(await call({ nextSecret })).toMatchObject({ code: 'BAD_REPLY' });
   expect([requests.length, onNextSecret.mock.calls.length]).toEqual([calls, 0]);
+});
+
+test.each([
+  ['SECRET_MISMATCH', true],
+  ['TOO_MANY_REQUESTS', true],
+  ['NOT_FOUND', false],
+])('a caller can tell a refused secret from a missing route: %s', async (code, isRefused) => {
+  expect(isSecretRefused(await aClient(refusal(403, code)).call())).toBe(isRefused);
 });
 
 test('a nonce is signed in the time that is left, and the log says that the clocks may differ', async () => {

@@ -2,13 +2,14 @@
 import { pathWith } from '@proxpanel/contracts/api/endpoint';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { ClockPort, LogPort, RandomPort } from '@proxpanel/cluster/ports/ports';
-import type {
-  PeerBodyOf,
-  PeerCallOptions,
-  PeerEndpointName,
-  PeerPort,
-  PeerReply,
-  PeerTarget,
+import {
+  WRONG_SECRET_CODES,
+  type PeerBodyOf,
+  type PeerCallOptions,
+  type PeerEndpointName,
+  type PeerPort,
+  type PeerReply,
+  type PeerTarget,
 } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault, errorReplySchema, type ErrorReply } from '@proxpanel/contracts/fault';
 import { parseJson } from '@proxpanel/cluster/ports/shared/parse-json';
@@ -106,7 +107,7 @@ async function call<Name extends PeerEndpointName>(
 
 function knowsAnotherSecret({ reply }: Exchange): boolean {
   const code = errorOf(reply)?.code;
-  return code === 'SECRET_MISMATCH' || code === 'TOO_MANY_REQUESTS';
+  return WRONG_SECRET_CODES.some((each) => each === code);
 }
 
 /**
@@ -204,6 +205,7 @@ function unsignedFault(target: PeerTarget, reply: HttpReply): Fault {
       url: target.apiUrl,
       code: said.code,
     }),
+    { cause: new Fault(said.code, said.code) },
   );
 }
 

@@ -33,6 +33,7 @@ export type PeerEndpointName = Extract<
   | 'uploadManifest'
   | 'upload'
   | 'takeRevocations'
+  | 'listRevocations'
   | 'takeSignIns'
   | 'takeRotation'
   | 'renewLogins'
@@ -109,6 +110,14 @@ export interface PeerPort {
   ): Promise<{ apiUrl: string; roundTripMs: number; version: string; role: string }>;
   /** Returns the local address that this server uses to reach `host`, as the other server will see it. null if unknown. */
   localAddressTowards(host: string, port: number): Promise<string | null>;
+}
+
+/** The unsigned answers to a call whose secret the other server does not accept. */
+export const WRONG_SECRET_CODES: readonly ErrorCode[] = ['SECRET_MISMATCH', 'TOO_MANY_REQUESTS'];
+
+/** Returns true if a call to a member has failed with one of `WRONG_SECRET_CODES`. Anybody may have sent that answer. */
+export function isSecretRefused(error: unknown): boolean {
+  return error instanceof Fault && error.cause instanceof Fault && WRONG_SECRET_CODES.includes(error.cause.code);
 }
 
 /**

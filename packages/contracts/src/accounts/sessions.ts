@@ -1,6 +1,6 @@
-/** Schemas of open sessions, and of what a secondary reports to main about sessions. */
+/** Schemas of open sessions, and of what members tell each other about sessions. */
 import { z } from 'zod';
-import { timestampSchema, uuidSchema } from '../primitives.ts';
+import { termSchema, timestampSchema, uuidSchema } from '../primitives.ts';
 
 /**
  * A session that somebody ended before its time. `jti` is its id, which all its tokens contain. `expires_at` is when it
@@ -14,6 +14,20 @@ export const REVOCATIONS_PER_CALL = 500;
 export const takeRevocationsBodySchema = z
   .object({ revocations: z.array(revocationSchema).min(1).max(REVOCATIONS_PER_CALL) })
   .strict();
+
+/** A page must fit into a member's reply of 1 MB. */
+export const REVOCATIONS_PER_PAGE = 10_000;
+/** `after`: the `next` of the page before; null for the first page. */
+export const listRevocationsBodySchema = z.object({ after: z.uuid().nullable() }).strict();
+export const revocationPageSchema = z.object({
+  /** The term of the main that answers. */
+  term: termSchema,
+  takes_writes: z.boolean(),
+  revocations: z.array(revocationSchema),
+  /** null: this is the last page. */
+  next: z.uuid().nullable(),
+});
+export type RevocationPage = z.infer<typeof revocationPageSchema>;
 
 /**
  * A session that began with a sign-in, with the names that the table `sign_ins` uses. It began SESSION_LIFETIME_MS before

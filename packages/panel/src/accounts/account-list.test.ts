@@ -23,29 +23,48 @@ function setUp(inFile: Account[] = []) {
     warn: (_fields: object, sentence: string) => void lines.push(sentence),
     info: () => undefined,
   } as never;
-  const accounts = createAccountList({ users, revocations, file, log, startTimer: (_ms, onEnd) => timers.push(onEnd) });
-  return { state, lines, timers, users, revocations, file, accounts };
+  const main = { asked: Promise.resolve() };
+  const accounts = createAccountList({
+    users,
+    revocations,
+    untilMainIsAsked: () => main.asked,
+    file,
+    log,
+    startTimer: (_ms, onEnd) => timers.push(onEnd),
+  });
+  return { state, lines, timers, users, revocations, file, main, accounts };
 }
 
 test('the first read replaces the file, asks for the revocations too, and happens once', async () => {
   const { accounts, state } = setUp([ANN]);
   state.rows = [];
-  await Promise.all([accounts.untilFirstRead(), accounts.untilFirstRead()]);
+  await Promise.all([accounts.untilCurrent(), accounts.untilCurrent()]);
   expect([accounts.get('ann'), accounts.isRead()]).toEqual([undefined, true]);
   expect(state).toMatchObject({ reads: 1, revocationReads: 1, saved: [[]] });
+});
+
+test("also waits for main's revocations after a later return", async () => {
+  const { accounts, main } = setUp();
+  await accounts.untilCurrent();
+  const { promise: asked, resolve: answer } = Promise.withResolvers<void>();
+  main.asked = asked;
+  const current = accounts.untilCurrent().then(() => 'current');
+  expect(await Promise.race([current, new Promise((resolve) => setImmediate(resolve, 'waiting'))])).toBe('waiting');
+  answer();
+  expect(await current).toBe('current');
 });
 
 test('the file counts if the first read fails', async () => {
   const { accounts, state } = setUp([ANN]);
   state.fault = away;
-  await accounts.untilFirstRead();
+  await accounts.untilCurrent();
   expect([accounts.get('ann'), accounts.isRead(), accounts.areKnown()]).toEqual([ANN, false, true]);
 });
 
 test('without a file and a database, no account is known', async () => {
   const { accounts, state } = setUp();
   state.fault = away;
-  await accounts.untilFirstRead();
+  await accounts.untilCurrent();
   expect(accounts.areKnown()).toBe(false);
 });
 

@@ -13,6 +13,8 @@ export type AccountList = Mirror<Account> & AccountsView;
 export interface AccountListDeps extends MirrorDeps<Account> {
   readonly users: Pick<AccountStore, 'accounts'>;
   readonly revocations: Pick<Revocations, 'refresh'>;
+  /** Resolves at once, unless this server has just returned and is fetching main's revocations. */
+  readonly untilMainIsAsked: () => Promise<void>;
 }
 
 export function createAccountList(deps: AccountListDeps): AccountList {
@@ -25,7 +27,11 @@ export function createAccountList(deps: AccountListDeps): AccountList {
   return {
     ...mirror,
     areKnown: () => mirror.isRead() || mirror.all().length > 0,
-    untilFirstRead: () => (firstRead ??= readBoth()),
+    async untilCurrent() {
+      firstRead ??= readBoth();
+      await deps.untilMainIsAsked();
+      await firstRead;
+    },
   };
 }
 

@@ -1,11 +1,12 @@
-import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
+import { randomUUID } from 'node:crypto';
+import { REVOCATIONS_PER_CALL, REVOCATIONS_PER_PAGE } from '@proxpanel/contracts/accounts/sessions';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Fault } from '@proxpanel/contracts/fault';
 import { pino } from 'pino';
 import { createRevocationList } from '../sessions/revocation-list.ts';
 import type { KeptRevocation, RevocationFile, RevocationStore, RevokedSession } from '../ports.ts';
 import { LONGEST_REVOCATION_MS } from '../revocation-ids.ts';
-import { createRevocations } from './revocations.ts';
+import { createRevocations, toWire } from './revocations.ts';
 
 const NOW = Date.UTC(2026, 10, 1);
 const END = NOW + 60_000;
@@ -277,4 +278,39 @@ test("Redis' revocations count while PostgreSQL has not answered yet", async () 
   await expect.poll(() => list.has('a')).toBe(true);
   answer([]);
   await running;
+});
+
+test("what a returning server has fetched from main holds over a restart, and is in none of that server's databases", async () => {
+  const { start, state, database, cache } = serverWith();
+  state.isMain = false;
+  const { revocations } = start();
+  revocations.learnFromMain([{ jti: 'a', endsAtMs: Infinity }]);
+  expect(revocations.isSpent('a')).toBe(true);
+  await revocations.synchronize(true);
+  expect(start().list.living()).toEqual([['a', NOW + LONGEST_REVOCATION_MS]]);
+  expect([database.stored.size, cache.stored.size]).toEqual([0, 0]);
+});
+
+test('the pages have every revocation once, also the newest in the database, and each fits into a reply', async () => {
+  const { start, database } = serverWith();
+  const { revocations } = start();
+  const ids = Array.from({ length: 2 * REVOCATIONS_PER_PAGE }, () => randomUUID());
+  for (const id of ids) database.stored.set(id, END);
+  const first = await revocations.readPage(null);
+  const second = await revocations.readPage(first.next);
+  expect(second.next).toBeNull();
+  expect([...first.revoked, ...second.revoked].map(({ jti }) => jti)).toEqual(ids.toSorted());
+  expect(JSON.stringify(first.revoked.map(toWire)).length).toBeLessThan(900_000);
+});
+
+test('a page comes from memory while the database hangs', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { start, database } = serverWith();
+  const { revocations } = start();
+  await revocations.revoke(a);
+  database.store.list = () => Promise.withResolvers<RevokedSession[]>().promise;
+  const page = revocations.readPage(null);
+  await vi.advanceTimersByTimeAsync(500);
+  expect(await page).toEqual({ revoked: [{ jti: 'a', endsAtMs: END }], next: null });
 });

@@ -7,9 +7,11 @@
  * Only main writes to PostgreSQL and Redis. A secondary keeps its revocations in its file, and sends them to main. Main's
  * reply alone is not enough, because main may be lost before it has replicated them. So the secondary sends them again and
  * again, until it finds them in its own copy of main's database. If a server's database was replaced by a copy of main's, it
- * gets its missing revocations back in the same way.
+ * gets its missing revocations back in the same way. A server that returns also fetches main's list from main's panel
+ * (docs/safety.md#returning-servers).
  */
-import { REVOCATIONS_PER_CALL } from '@proxpanel/contracts/accounts/sessions';
+import { REVOCATIONS_PER_CALL, REVOCATIONS_PER_PAGE, type Revocation } from '@proxpanel/contracts/accounts/sessions';
+import pTimeout from 'p-timeout';
 import type { Logger } from 'pino';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RevocationList } from '../sessions/revocation-list.ts';
@@ -40,6 +42,10 @@ export interface Revocations extends WithFailure {
    * DATABASE_DOWN.
    */
   take(revoked: readonly RevokedSession[]): Promise<void>;
+  /** Refuses what main has revoked from now on. `synchronize` writes it to this server's file. */
+  learnFromMain(revoked: readonly RevokedSession[]): void;
+  /** Returns the revocations whose ids follow `after`, at most REVOCATIONS_PER_PAGE. Works without the databases too. */
+  readPage(after: string | null): Promise<Page>;
   /** The part of `synchronize` for which a person may wait: reads both databases, and on main fills Redis. Never rejects. */
   refresh(): Promise<void>;
   /**
@@ -47,6 +53,12 @@ export interface Revocations extends WithFailure {
    * every few seconds. Returns the number of revoked sessions.
    */
   synchronize(canAskDatabase: boolean): Promise<number>;
+}
+
+interface Page {
+  readonly revoked: readonly RevokedSession[];
+  /** `after` for the next page. null: there is none. */
+  readonly next: string | null;
 }
 
 export interface RevocationDeps {
@@ -70,9 +82,20 @@ export interface RevocationDeps {
 
 /** The longest time that a person has to wait for PostgreSQL here. */
 const STORE_LIMIT_MS = 2_000;
+/** People wait only 3 s on the server that asks for the list. If a database hangs, the list in memory must still reach it. */
+const PAGE_REFRESH_LIMIT_MS = 500;
+
+/** Returns the form in which members send a revocation to each other. */
+export function toWire({ jti, endsAtMs }: RevokedSession): Revocation {
+  return { jti, expires_at: new Date(endsAtMs).toISOString() };
+}
+
+export function fromWire({ jti, expires_at: end }: Revocation): RevokedSession {
+  return { jti, endsAtMs: Date.parse(end) };
+}
 
 export function createRevocations(deps: RevocationDeps): Revocations {
-  const { list, database, cache, mayStore, nowMs } = deps;
+  const { list, database, cache, mayStore } = deps;
   const attempt = createAttempts(deps.log, {
     fails: 'synchronizing revoked sessions failed; this server still refuses them',
     works: 'synchronizing revoked sessions works again',
@@ -126,10 +149,15 @@ export function createRevocations(deps: RevocationDeps): Revocations {
       return true;
     },
     isSpent: (id) => list.has(id),
+    learnFromMain: (sent) => void learnFromMember(deps, sent),
+    async readPage(after) {
+      // The list in memory may lack a change that the command line has just made, or one from before this panel's start.
+      if (after === null)
+        await pTimeout(exchange(readDatabase()), { milliseconds: PAGE_REFRESH_LIMIT_MS, message: false });
+      return pageOf(list, after);
+    },
     async take(sent) {
-      const latestEnd = nowMs() + LONGEST_REVOCATION_MS;
-      const revoked = sent.map(({ jti, endsAtMs }) => ({ jti, endsAtMs: Math.min(endsAtMs, latestEnd) }));
-      for (const { jti, endsAtMs } of revoked) list.add(jti, endsAtMs);
+      const revoked = learnFromMember(deps, sent);
       if (!mayStore()) throw new Fault('READ_ONLY', 'This server is not main, or takes no writes now.');
       await Promise.all([storeInDatabase(revoked), attempt('Redis', () => cache.add(revoked))]);
     },
@@ -151,6 +179,22 @@ export function createRevocations(deps: RevocationDeps): Revocations {
 function learn(list: RevocationList, found: readonly RevokedSession[] | null): Set<string> | null {
   for (const { jti, endsAtMs } of found ?? []) list.add(jti, endsAtMs);
   return found === null ? null : new Set(found.map(({ jti }) => jti));
+}
+
+/** Adds what another server has sent to the list in memory, and returns it. That server's clock may be wrong. */
+function learnFromMember({ list, nowMs }: RevocationDeps, sent: readonly RevokedSession[]): RevokedSession[] {
+  const latestEnd = nowMs() + LONGEST_REVOCATION_MS;
+  const revoked = sent.map(({ jti, endsAtMs }) => ({ jti, endsAtMs: Math.min(endsAtMs, latestEnd) }));
+  learn(list, revoked);
+  return revoked;
+}
+
+/** Pages go by id and not by position, so that an entry which expires between two pages hides no other. */
+function pageOf(list: RevocationList, after: string | null): Page {
+  const rest = list.living().filter(([jti]) => after === null || jti > after);
+  rest.sort(([one], [other]) => (one < other ? -1 : 1));
+  const revoked = rest.slice(0, REVOCATIONS_PER_PAGE).map(([jti, endsAtMs]) => ({ jti, endsAtMs }));
+  return { revoked, next: rest.length > revoked.length ? (revoked.at(-1)?.jti ?? null) : null };
 }
 
 /**

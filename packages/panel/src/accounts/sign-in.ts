@@ -22,7 +22,7 @@ const NOBODYS_HASH =
 
 export interface SignInDeps {
   readonly users: UserStore;
-  readonly accounts: Pick<AccountList, 'all' | 'untilFirstRead' | 'refreshAfterMiss'>;
+  readonly accounts: Pick<AccountList, 'all' | 'untilCurrent' | 'refreshAfterMiss'>;
   readonly credentials: CredentialRules;
   readonly commands: Pick<HostCommands, 'in_panel'>;
   readonly sessions: Pick<Sessions, 'issue'>;
@@ -39,7 +39,7 @@ export interface SignInDeps {
  */
 export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown = false): Promise<OpenedSession> {
   const { user, matches } = await deps.signInQueue.enter(isKnown, async (takeTurn) => {
-    await deps.accounts.untilFirstRead();
+    await deps.accounts.untilCurrent();
     const found = await findUser(deps.users, typed.username);
     const hash = found?.passwordHash ?? NOBODYS_HASH;
     return { user: found, matches: await takeTurn(() => passwordMatches(hash, typed.password)) };

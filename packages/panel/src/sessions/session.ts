@@ -88,9 +88,10 @@ export interface AccountsView {
   areKnown(): boolean;
   /**
    * Waits for this process's first attempt to read the accounts and the revocations. Their files lack what has happened while the
-   * panel was off, so nobody is admitted before (docs/safety.md#credentials).
+   * panel was off, so nobody is admitted before (docs/safety.md#credentials). After this server was away, also waits for main's
+   * revocations (docs/safety.md#returning-servers).
    */
-  untilFirstRead(): Promise<void>;
+  untilCurrent(): Promise<void>;
   /** Reads the accounts again, within about a second. Also resolves if they cannot be read. */
   refreshAfterMiss(): Promise<void>;
 }
@@ -177,9 +178,9 @@ function digestOf(token: string): string {
 async function admit(deps: SessionDeps, token: CheckedToken): Promise<SessionUser | null> {
   const { nodeFile, accounts } = deps;
   const { public_key: own } = nodeFile.get().member_keys;
+  if (token.kind !== 'server') await accounts.untilCurrent();
   if (token.signedBy !== own || token.begunBy !== own) await deps.untilMembersAreKnown();
   if (token.kind === 'server') return userOf(deps, token);
-  await accounts.untilFirstRead();
   const known = userOf(deps, token);
   if (known !== null || !mayBeAhead(deps, token)) return known;
   await accounts.refreshAfterMiss();

@@ -29,7 +29,7 @@ export interface ApiTokens extends WithFailure {
 interface ApiTokenDeps extends MirrorDeps<StoredToken> {
   readonly store: TokenStore;
   readonly revocations: Pick<Revocations, 'revoke' | 'isSpent'>;
-  readonly accounts: Pick<AccountList, 'get' | 'isRead' | 'untilFirstRead'>;
+  readonly accounts: Pick<AccountList, 'get' | 'isRead' | 'untilCurrent'>;
   readonly mayStore: () => boolean;
   readonly random: { uuid(): string };
   readonly nowMs: () => number;
@@ -59,7 +59,7 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
     synchronize,
     failure: () => mirror.failure() ?? (tokensToRemove().length > 0 ? attempt.failure() : undefined),
     async admit(token, endpoint) {
-      await deps.accounts.untilFirstRead();
+      await deps.accounts.untilCurrent();
       const tokenHash = hashToken(token);
       if (mirror.get(tokenHash) === undefined) await mirror.refreshAfterMiss();
       return callerOf(deps, mirror.get(tokenHash), endpoint);

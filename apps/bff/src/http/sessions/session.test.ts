@@ -89,8 +89,15 @@ test('a server that knows no accounts answers 503 to a person, and still admits 
 test('no session is judged before the first attempt to read the accounts has ended', async () => {
   const { sessions, accounts } = sessionsWith();
   const { token } = await sessions.issue(ann);
-  accounts.untilFirstRead = async () => void (accounts.roles = await Promise.resolve({}));
+  accounts.untilCurrent = async () => void (accounts.roles = await Promise.resolve({}));
   expect(await sessions.verify(token)).toBeNull();
+});
+
+test("the command line does not wait for the accounts or for main's revocations", async () => {
+  const { sessions, accounts, nodeFile, clock } = sessionsWith();
+  accounts.untilCurrent = () => Promise.withResolvers<undefined>().promise;
+  const token = await signAsServer('root', nodeFile.get().member_keys, clock.ms, 'an id');
+  expect(await sessions.verify(token)).toMatchObject({ role: 'admin' });
 });
 
 test('a session keeps the value of its sign-in through every renewal', async () => {

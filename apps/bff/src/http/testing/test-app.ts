@@ -175,7 +175,14 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const nodeFile = fakeNodeFile();
   const { list, revoked, revocations } = memoryRevocations(state, log);
   const file = { found: [], save: async () => undefined };
-  const accounts = createAccountList({ users: userStore(state), revocations, file, startTimer: clock.startTimer, log });
+  const accounts = createAccountList({
+    users: userStore(state),
+    revocations,
+    untilMainIsAsked: () => Promise.resolve(),
+    file,
+    startTimer: clock.startTimer,
+    log,
+  });
   const credentials = createCredentialRules({ isRevoked: list.has, takesWrites: () => state.writes.allowed });
   const parts = { nodeFile, revocations: list, accounts, credentials, untilMembersAreKnown: () => Promise.resolve() };
   const sessions = createSessions({ ...parts, clock: { nowMs: () => state.nowMs }, random });
@@ -219,6 +226,8 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     signIns: memorySignIns(state, sessions, log),
     accountsFromMainSince: () => state.accountsFromMainSince,
     writes: () => ({ allowed: state.writes.allowed, sentence: '', main_url: state.writes.mainApiUrl }),
+    takesWrites: () => state.writes.allowed,
+    termAsMain: () => (state.isSecondary ? null : 1),
     keepsSecrets: false,
   });
   registerSubscriberRoutes(app.register, {

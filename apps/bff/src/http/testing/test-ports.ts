@@ -39,7 +39,7 @@ export function sessionsWith(file: Partial<NodeFile> = {}) {
     all: (): Account[] => Object.entries(accounts.roles ?? {}).map(([username, role]) => account(username, role)),
     get: (username: string) => accounts.all().find((each) => each.username === username),
     areKnown: (): boolean => accounts.roles !== undefined,
-    untilFirstRead: async () => undefined,
+    untilCurrent: async () => undefined,
     refreshAfterMiss: async () => undefined,
   };
   const credentials = createCredentialRules({ isRevoked: revocations.has, takesWrites: () => true });

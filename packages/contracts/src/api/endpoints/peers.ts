@@ -193,6 +193,14 @@ export const serverEndpoints = {
     body: sessions.takeRevocationsBodySchema,
     reply: okReplySchema,
   },
+  listRevocations: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/list-revocations',
+    summary: "A page of main's revocations, for a server that returns",
+    body: sessions.listRevocationsBodySchema,
+    reply: sessions.revocationPageSchema,
+  },
   takeLostRows: {
     ...servers,
     method: 'POST',
