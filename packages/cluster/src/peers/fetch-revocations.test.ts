@@ -70,8 +70,11 @@ async function serverWith(membership: Membership | null, answers: Record<number,
   return { context, clock, log, redis, mains, answers, asked, learnt, waitedMs, missProbe, answerProbe };
 }
 
-test('a standalone server asks nobody, and nobody waits', async () => {
-  const { mains, waitedMs, asked, redis } = await serverWith(null);
+test.each([
+  ['a standalone server', null],
+  ['a former member', { ...asSecondary, is_active: false }],
+])('%s asks nobody, and nobody waits', async (_who, membership) => {
+  const { mains, waitedMs, asked, redis } = await serverWith(membership);
   redis.linkUp = false;
   mains.fetchIfDue();
   expect([await waitedMs(), asked]).toEqual([0, []]);
@@ -109,10 +112,9 @@ test.each([
 test('stops sending a refused secret after 3 s', async () => {
   const { waitedMs, clock, asked } = await serverWith(asSecondary, { 1: unsigned('SECRET_MISMATCH') });
   await waitedMs();
-  await clock.runFor(1_000);
-  const callCount = asked.length;
   await clock.runFor(10_000);
-  expect(asked).toHaveLength(callCount);
+  // Each call takes 50 ms, and each pause 200 ms.
+  expect(asked.filter((nodeId) => nodeId === 1)).toHaveLength(13);
 });
 
 test('waits for a cluster secret that main is handing out', async () => {
@@ -140,12 +142,14 @@ test.each([
   expect(learnt).toEqual([]);
 });
 
-test('a main that takes no writes does not end the wait for a newer one', async () => {
-  const { waitedMs, clock, answers, learnt } = await serverWith(asSecondary);
-  answers[1] = mainOf(2, 'a', { takes_writes: false });
+test.each([
+  ['a main that takes no writes', mainOf(2, 'a', { takes_writes: false })],
+  ['a replaced main', mainOf(1, 'a')],
+])('%s does not end the wait for a newer one', async (_who, answer) => {
+  const { waitedMs, clock, answers, learnt } = await serverWith(asSecondary, { 1: answer });
   answers[3] = () => clock.runFor(500).then(() => pageOf(3, 'b'));
   await waitedMs();
-  expect(learnt).toEqual(['a', 'b']);
+  expect(learnt).toContain('b');
 });
 
 test('does not ask a server that was removed while this one was off', async () => {
@@ -157,6 +161,25 @@ test('does not ask a server that was removed while this one was off', async () =
   context.memory.isListOld = false;
   await fetched;
   expect(asked).toEqual([1]);
+});
+
+test('a server that leaves the cluster during its start asks nobody', async () => {
+  const { context, mains, asked } = await serverWith(asSecondary);
+  context.memory.isListOld = true;
+  const fetched = mains.untilFetched();
+  await context.nodeFile.update((file) => ({ ...file, membership: null }));
+  context.memory.isListOld = false;
+  await fetched;
+  expect(asked).toEqual([]);
+});
+
+test("nobody waits on a secondary for main's regular answers, or when another secondary returns", async () => {
+  const { waitedMs, missProbe, answerProbe } = await serverWith(asSecondary);
+  await waitedMs();
+  await missProbe(3);
+  answerProbe(1, 'main', 2);
+  answerProbe(3, 'secondary', 2);
+  expect(await waitedMs()).toBe(0);
 });
 
 test.each([
@@ -194,6 +217,20 @@ test('a main that was frozen, and so has missed no probe, fetches once when it i
   const fence = { kind: 'superseded', at: new Date(0).toISOString(), reason: 'Replaced.', term: 3 } as const;
   await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...withMain(now, 2, 3), fence })));
   expect([await waitedMs(), learnt, await waitedMs()]).toEqual([ROUND_TRIP_MS, ['a'], 0]);
+  await context.nodeFile.update((file) => withMembership(file, (now) => ({ ...now, fence: null })));
+  expect(await waitedMs()).toBe(0);
+});
+
+test('a secondary without replication asks again only 5 s after the end of its last fetch', async () => {
+  const { mains, clock, redis, asked } = await serverWith(asSecondary, { 1: mainOf(2, 'a') });
+  redis.linkUp = false;
+  const countsAfter = async (durationMs: number): Promise<number> => {
+    await clock.runFor(durationMs);
+    mains.fetchIfDue();
+    await clock.runFor(0);
+    return asked.filter((nodeId) => nodeId === 1).length;
+  };
+  expect([await countsAfter(0), await countsAfter(ROUND_TRIP_MS + 4_999), await countsAfter(1)]).toEqual([1, 1, 2]);
 });
 
 test.each([

@@ -19,7 +19,8 @@ const HOLD_LIMIT_MS = 3_000;
 /** Longer than people wait, because a late answer is still of use. */
 const CALL_TIMEOUT_MS = 5_000;
 const SECRET_PAUSE_MS = 200;
-const WITHOUT_REPLICATION_EVERY_MS = 5_000;
+/** Between two fetches of a secondary whose PostgreSQL and Redis do not follow main. */
+const POLL_PAUSE_MS = 5_000;
 
 export interface MainsRevocations {
   /** Begins a fetch if one is due. Called every few seconds, so that a fetch has usually ended before anybody waits for it. */
@@ -34,14 +35,12 @@ export function followMainsRevocations(context: PeersContext, learn: LearnRevoca
   const { clock, nodeFile } = context;
   const hasReturned = watchReturns(context);
   let hold: Promise<void> = Promise.resolve();
-  let runningCount = 0;
-  let endedMs = -Infinity;
+  let nextPollMs: number = clock.steadyMs();
 
   async function fetchNow(): Promise<void> {
-    runningCount += 1;
+    nextPollMs = Infinity;
     await askMembers(context, learn);
-    runningCount -= 1;
-    endedMs = clock.steadyMs();
+    nextPollMs = clock.steadyMs() + POLL_PAUSE_MS;
   }
 
   function fetchAfterReturn(): void {
@@ -51,7 +50,7 @@ export function followMainsRevocations(context: PeersContext, learn: LearnRevoca
   return {
     fetchIfDue() {
       fetchAfterReturn();
-      if (runningCount > 0 || clock.steadyMs() - endedMs < WITHOUT_REPLICATION_EVERY_MS) return;
+      if (clock.steadyMs() < nextPollMs) return;
       const isReplicating = receiverStreams(context.memory.positions) || context.redis.view().linkUp === true;
       if (configuredRole(nodeFile.get().membership) === 'secondary' && !isReplicating) void fetchNow();
     },
@@ -84,6 +83,7 @@ function watchReturns(context: PeersContext): () => boolean {
     const wasStart = isStart;
     isStart = false;
     const { membership } = context.nodeFile.get();
+    // Equivalent mutant (BooleanLiteral 2): Outside a cluster, a fetch calls nobody and ends at once.
     if (membership?.is_active !== true) return false;
     const fenceAt = membership.fence?.at;
     const isReplaced = fenceAt !== undefined && fenceAt !== lastFenceAt;
@@ -107,7 +107,7 @@ async function askMembers(context: PeersContext, learn: LearnRevocations): Promi
   // A server that was removed meanwhile could otherwise shut everybody out.
   await memberListIsCurrent(context, context.ending);
   const { membership } = context.nodeFile.get();
-  if (membership?.is_active !== true) return;
+  if (membership === null) return;
   const isDone = Promise.withResolvers<void>();
   const answers = otherPeers(membership).map(async (peer) => {
     try {
@@ -152,6 +152,7 @@ async function askForPage(
       const options = { timeoutMs: CALL_TIMEOUT_MS, signal };
       return (await context.peers.call('listRevocations', target, { after }, options)).body;
     } catch (error) {
+      // Equivalent mutant (EqualityOperator 1): One more attempt in the last millisecond does no harm.
       if (!isSecretRefused(error) || clock.steadyMs() >= retriesUntilMs) throw error;
     }
     await clock.sleep(SECRET_PAUSE_MS, signal);
@@ -161,5 +162,5 @@ async function askForPage(
 /** Returns this server's term if it is main, also while it takes no writes. Otherwise null. */
 export function termAsMain({ nodeFile }: Pick<PeersContext, 'nodeFile'>): number | null {
   const { membership } = nodeFile.get();
-  return membership !== null && configuredRole(membership) === 'main' ? membership.term : null;
+  return configuredRole(membership) === 'main' ? (membership?.term ?? null) : null;
 }
