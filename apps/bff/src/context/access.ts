@@ -102,6 +102,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
       store: createTokenStore(panel),
       file: await openListFile({ ...inStateDir, name: 'api-tokens', entry: storedTokenSchema }),
       accounts,
+      credentials,
       revocations,
       random,
     }),

@@ -5,6 +5,7 @@
 import type { ApiToken, NewToken, StoredToken } from '@proxpanel/contracts/accounts/api-tokens';
 import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { scopesFor } from '@proxpanel/contracts/api/token-scopes';
+import type { CredentialRules } from '../sessions/credentials.ts';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { AccountList } from '../accounts/account-list.ts';
 import { createAttempts, type WithFailure } from '../accounts/attempts.ts';
@@ -29,7 +30,8 @@ export interface ApiTokens extends WithFailure {
 interface ApiTokenDeps extends MirrorDeps<StoredToken> {
   readonly store: TokenStore;
   readonly revocations: Pick<Revocations, 'revoke' | 'isSpent'>;
-  readonly accounts: Pick<AccountList, 'get' | 'isRead' | 'untilCurrent'>;
+  readonly accounts: Pick<AccountList, 'get' | 'isRead' | 'untilCurrent' | 'refreshAfterMiss'>;
+  readonly credentials: Pick<CredentialRules, 'isOutdated'>;
   readonly mayStore: () => boolean;
   readonly random: { uuid(): string };
   readonly nowMs: () => number;
@@ -62,7 +64,9 @@ export function createApiTokens(deps: ApiTokenDeps): ApiTokens {
       await deps.accounts.untilCurrent();
       const tokenHash = hashToken(token);
       if (mirror.get(tokenHash) === undefined) await mirror.refreshAfterMiss();
-      return callerOf(deps, mirror.get(tokenHash), endpoint);
+      const found = mirror.get(tokenHash);
+      if (found !== undefined && mayBeSuspended(deps, found, endpoint)) await deps.accounts.refreshAfterMiss();
+      return callerOf(deps, found, endpoint);
     },
     async list() {
       await mirror.refresh();
@@ -103,11 +107,25 @@ function callerOf(deps: ApiTokenDeps, token: StoredToken | undefined, endpoint: 
   if (!needed.some((scope) => token.scopes.includes(scope))) {
     throw new Fault('ADMIN_ONLY', `This API token lacks the scope ${needed.join(' or ')}.`);
   }
+  if (mayBeSuspended(deps, token, endpoint)) {
+    const sentence = "This server has missed a change of the token's creator. Ask main.";
+    throw new Fault('READ_ONLY', sentence, { reasons: [{ code: 'creator_outdated', sentence }] });
+  }
   const expiresAtMs = Date.parse(token.expires_at);
   // No account has a colon in its name, so a token is never mistaken for a person.
   const username = `token:${token.name}`;
   const session = { jti: token.id, expiresAtMs, sessionEndsAtMs: expiresAtMs, sessionsFromMs: null };
   return { username, role: 'admin', scope: 'all', ...session };
+}
+
+/**
+ * A server that has missed a change of the creator cannot tell a new password from a disabled account. Monitoring goes on, because
+ * such a server needs it most (docs/safety.md#credentials).
+ */
+function mayBeSuspended(deps: ApiTokenDeps, { owner }: StoredToken, endpoint: EndpointName): boolean {
+  const account = owner === null || deps.mayStore() ? undefined : deps.accounts.get(owner);
+  if (account === undefined || !deps.credentials.isOutdated(account)) return false;
+  return !scopesFor(endpoint).some((scope) => scope === 'metrics' || scope === 'cluster:read');
 }
 
 function stateOf({ accounts, nowMs }: ApiTokenDeps, token: StoredToken): ApiToken['state'] {

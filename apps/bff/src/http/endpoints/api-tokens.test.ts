@@ -2,6 +2,7 @@ import { TOKEN_SCOPES, type TokenScope } from '@proxpanel/contracts/accounts/api
 import { isForPeople, type Endpoint } from '@proxpanel/contracts/api/endpoint';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { scopesFor } from '@proxpanel/contracts/api/token-scopes';
+import { idOfCredentials } from '@proxpanel/panel/revocation-ids';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { registerRemaining, startTestApp } from '../testing/test-app.ts';
@@ -53,4 +54,15 @@ test("a token outlasts its creator's sessions, but not the right to sign in", as
   await panel.accounts.refresh();
   expect((await read()).status).toBe(401);
   expect(await panel.apiTokens.list()).toMatchObject([{ state: 'suspended' }]);
+});
+
+test('safety.md#credentials: a read-only server that has missed a change of the creator answers only monitoring', async () => {
+  const { panel, read } = await startWithToken('cluster:read');
+  const { token } = await panel.apiTokens.create({ name: 'billing', scopes: ['panel'], expires_in_days: 1 }, 'admin');
+  const readRecords = async () => (await panel.ask('GET', '/api/dashboard', { token })).json.code;
+  await panel.accounts.refresh();
+  for (const account of panel.accounts.all()) panel.list.add(idOfCredentials(account), panel.state.nowMs + 60_000);
+  expect(await readRecords()).toBeUndefined();
+  panel.state.writes = { allowed: false, mainApiUrl: null };
+  expect([await readRecords(), (await read()).status]).toEqual(['READ_ONLY', 200]);
 });

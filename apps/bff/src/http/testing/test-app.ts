@@ -188,7 +188,13 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
   const sessions = createSessions({ ...parts, clock: { nowMs: () => state.nowMs }, random });
   const seal = createColumnSeal(options.encryptionKey ?? null);
   const browsers = createDevices(nodeFile, { nowMs: () => state.nowMs }, random);
-  const apiTokens = memoryTokens(state, { accounts, revocations, log });
+  const apiTokens = memoryTokens(state, {
+    accounts,
+    credentials,
+    mayStore: () => state.writes.allowed,
+    revocations,
+    log,
+  });
   const app = createApp({
     keyedWrites: async (_request, write) => ({ reply: await write(), isReplay: false }),
     copyWait: { clock, takesWrites: () => state.writes.allowed, awaitCopy: async () => true },

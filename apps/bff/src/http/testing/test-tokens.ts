@@ -3,7 +3,10 @@ import { random } from '@proxpanel/adapters/host/clock';
 import { createApiTokens, type ApiTokens } from '@proxpanel/panel/tokens/api-tokens';
 import type { StoredToken } from '@proxpanel/contracts/accounts/api-tokens';
 
-type Deps = Pick<Parameters<typeof createApiTokens>[0], 'accounts' | 'revocations' | 'log'>;
+type Deps = Pick<
+  Parameters<typeof createApiTokens>[0],
+  'accounts' | 'credentials' | 'mayStore' | 'revocations' | 'log'
+>;
 
 export function memoryTokens(state: { readonly nowMs: number }, deps: Deps): ApiTokens {
   const rows = new Map<string, StoredToken>();
@@ -15,7 +18,6 @@ export function memoryTokens(state: { readonly nowMs: number }, deps: Deps): Api
       remove: async (id) => void rows.delete(id),
     },
     file: { found: [], save: async () => undefined },
-    mayStore: () => true,
     random,
     nowMs: () => state.nowMs,
     startTimer: (_durationMs, onEnd) => setImmediate(onEnd),
