@@ -15,6 +15,7 @@ const facts: MonitoringFacts = {
   secondaries: [],
   slots: [],
   arbiter: null,
+  areConfirmedWritesSafe: undefined,
   conditions: [],
   radius: undefined,
   deliveries: { delivered: 4, retry: 2, final: 0, queued: 1 },
@@ -25,7 +26,7 @@ const render = (changes: Partial<MonitoringFacts> = {}) => createExporter(0).ren
 
 test('an unknown value is absent, and a known 0 is present', async () => {
   const text = await render({ membership: null });
-  expect(text).not.toMatch(/^proxpanel_(term|last_|lease_|arbiter_|radius_|replication_|slot_)/m);
+  expect(text).not.toMatch(/^proxpanel_(term|last_|lease_|arbiter_|radius_|replication_|slot_|confirmed_)/m);
   expect(text).toContain('\nproxpanel_writable 0\n');
   expect(text).toContain('\nproxpanel_failovers_total 0\n');
 });

@@ -67,6 +67,10 @@ export const metricTable: Readonly<Record<string, MetricRow>> = {
     labels: ['node_id'],
     read: ({ secondaries }) => secondaries.map((each) => [each.replication_lag_bytes, each.id]),
   },
+  confirmed_writes_safe: {
+    help: '1 if a secondary has every write that the panel has confirmed, and the next one waits too',
+    read: ({ areConfirmedWritesSafe }) => [[areConfirmedWritesSafe]],
+  },
   slot_active: {
     help: 'On main: 1 if the secondary uses its replication slot',
     labels: ['node_id'],

@@ -9,9 +9,9 @@ export const healthyAnswers: Answer[] = [
   {
     question: 'data_lost',
     code: 'async',
-    params: { main: MAIN, other: OTHER, lag_seconds: 0 },
-    answer: 'Yes, the newest writes',
-    reason: `${MAIN} saves a write before a second server has it. ${OTHER} lacks nothing now.`,
+    params: { main: MAIN, other: OTHER, lag_seconds: 0, sales_safe: 1 },
+    answer: 'Yes, but no confirmed sale',
+    reason: `${MAIN} confirms a sale only when a second server has it. The newest accounting and writes of other programs may be lost. ${OTHER} lacks nothing now.`,
   },
   {
     question: 'two_writers',

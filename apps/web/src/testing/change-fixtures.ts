@@ -50,7 +50,8 @@ export const asyncDurability: DurabilityStatus = {
   wanted: 'async',
   state: 'async',
   since: null,
-  sentence: 'Writes do not wait for a secondary.',
+  confirmed_writes_safe: true,
+  sentence: 'A sale is confirmed once a secondary has it on disk. Accounting and other programs do not wait.',
 };
 
 export function arbiterAnswers(changes: Partial<ArbiterStatus> = {}): ArbiterStatus {

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import type { CopyWaits } from '../copy-wait/context.ts';
 import { membershipOf } from '../testing/node-file.ts';
+import { mainsPositions } from '../testing/seen-cluster.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
 import { stateDigest } from './state-digest.ts';
 
@@ -14,4 +16,17 @@ test('a new count of missing rows in the headline is told at once, a new age is 
   const before = digestWith({ missing_rows: 6, age_ms: 1 });
   expect(digestWith({ missing_rows: 6, age_ms: 2 })).toBe(before);
   expect(digestWith({ missing_rows: 3, age_ms: 1 })).not.toBe(before);
+});
+
+test('main tells at once when it goes on alone, but not each step of catching up', async () => {
+  await using server = await aServerInMemory();
+  const context = Object.assign(server.context, { redis: { view: () => ({ state: 'main', linkUp: null }) } });
+  context.memory.positions = mainsPositions();
+  const membership = membershipOf({ node_id: 1 });
+  const digestIn = (state: CopyWaits['state']): string => {
+    context.memory.copyWaits.state = state;
+    return stateDigest(context, membership);
+  };
+  expect(digestIn('alone')).not.toBe(digestIn('safe'));
+  expect(digestIn('alone')).toBe(digestIn('unproved'));
 });

@@ -24,6 +24,7 @@ export function stateDigest(context: ClusterContext, membership: Membership): st
     status.gate_open,
     status.standing,
     status.is_staying_up,
+    status.confirmed_writes_safe,
     status.hold,
     status.last_failover,
     status.blocks?.automatic.map(({ code }) => code),

@@ -5,6 +5,7 @@ import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MemberSeen, WhatIsSeen } from '@proxpanel/contracts/health/paths';
+import { areConfirmedWritesSafe } from '../copy-wait/watch-copy.ts';
 import { formerMainOf } from '../state/absences.ts';
 import type { PeersContext } from './context.ts';
 import { configuredRole, mainPeer, otherPeers, standingOf } from '../state/membership.ts';
@@ -67,6 +68,7 @@ export function answerPeerStatus(context: PeersContext): PeerStatusReply {
     ...ownReplication(context.memory),
     damage: file.damage,
     sync_node_ids: context.memory.synchronous?.nodeIds.slice(),
+    confirmed_writes_safe: areConfirmedWritesSafe(context),
     ...context.memory.sharedVerdict,
     offers_journal: true,
     offers_serving_report: true,

@@ -1,6 +1,7 @@
 /** What the code in `peers/` uses, and what it keeps in memory. */
 import type { SharedVerdict } from '@proxpanel/contracts/health/shared-verdict';
 import type { BootMs } from '../ports/clocks.ts';
+import type { CopyWaitMemory } from '../copy-wait/context.ts';
 import type { LeaseContext } from '../lease/context.ts';
 import type { ParityContext } from '../parity/context.ts';
 import type { Ports } from '../ports/ports.ts';
@@ -63,5 +64,5 @@ export function createPeersMemory(): PeersMemory {
 }
 
 export interface PeersContext extends LeaseContext, ParityContext, Pick<Ports, 'portProbes' | 'redis'> {
-  readonly memory: LeaseContext['memory'] & ParityContext['memory'] & PeersMemory;
+  readonly memory: LeaseContext['memory'] & ParityContext['memory'] & CopyWaitMemory & PeersMemory;
 }

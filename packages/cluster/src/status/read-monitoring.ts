@@ -10,7 +10,7 @@ import type { Membership } from '../ports/node-file.ts';
 import type { StatusContext } from './context.ts';
 import { readFigures } from './figures.ts';
 import { mergedChange } from './read-change.ts';
-import { readArbiterStatus } from './status-failover.ts';
+import { readArbiterStatus, readDurability } from './status-failover.ts';
 import { readHealth } from './status-verdict.ts';
 
 export interface MonitoringFacts {
@@ -25,6 +25,8 @@ export interface MonitoringFacts {
   readonly secondaries: readonly StatusNode[];
   readonly slots: readonly KeptWal[];
   readonly arbiter: ArbiterStatus | null;
+  /** undefined: not known, or this server is in no cluster. */
+  readonly areConfirmedWritesSafe: boolean | undefined;
   readonly conditions: readonly Condition[];
   readonly radius: RadiusStatus | undefined;
   readonly deliveries: StatusContext['memory']['deliveryCounts'];
@@ -54,6 +56,7 @@ export async function readMonitoring(context: StatusContext): Promise<Monitoring
     secondaries: nodes.filter((node) => !node.is_main && (role === 'main' || node.is_self)),
     slots: readFigures(context).kept_wal,
     arbiter: membership === null ? null : readArbiterStatus(context, membership),
+    areConfirmedWritesSafe: membership === null ? undefined : readDurability(context, membership).confirmed_writes_safe,
     conditions,
     radius: radius?.find((server) => server.is_self),
     deliveries: context.memory.deliveryCounts,

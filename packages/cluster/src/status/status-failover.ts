@@ -9,12 +9,13 @@ import type {
   FailoverStatus,
 } from '@proxpanel/contracts/health/status';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
+import { areConfirmedWritesSafe } from '../copy-wait/watch-copy.ts';
 import { formerMainOf } from '../state/absences.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, peerById } from '../state/membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { policyOf } from '../observing/observe-for-decision.ts';
-import { senderOf } from '../observing/observe-replication.ts';
+import { receiverStreams, senderOf } from '../observing/observe-replication.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import { takeOverOutlook } from './take-over-outlook.ts';
 import { isSyncRecorded } from '../state/who-may-write.ts';
@@ -107,11 +108,42 @@ function arbiterSentence(
 export function readDurability(context: StatusContext, membership: Membership): DurabilityStatus {
   const wanted = membership.settings.durability;
   const { state, since } = durabilityNow(context, membership);
-  return { wanted, state, since, ...durabilitySentences[state] };
+  const isSafe = state === 'async' ? areRepliesSafe(context, membership) : SAFE_BY_STATE[state];
+  const sentence = state === 'async' ? sayAsync(isSafe) : durabilitySentences[state];
+  return { wanted, state, since, confirmed_writes_safe: isSafe, ...sentence };
 }
 
-const durabilitySentences: Record<DurabilityStatus['state'], Sentence> = {
-  async: say('A commit is acknowledged as soon as main has it; the last moments before a loss of main may be missing.'),
+type SyncState = Exclude<DurabilityStatus['state'], 'async'>;
+
+const SAFE_BY_STATE: Record<SyncState, boolean | undefined> = {
+  sync: true,
+  stalled: true,
+  degraded: false,
+  unknown: undefined,
+};
+
+/**
+ * A secondary repeats what main said last, and only while main answers and WAL flows. Otherwise main may have gone on alone
+ * since. undefined: not known.
+ */
+function areRepliesSafe(context: StatusContext, membership: Membership): boolean | undefined {
+  if (configuredRole(membership) === 'main') return areConfirmedWritesSafe(context);
+  const { probes, positions } = context.memory;
+  const probe = probes.get(membership.main_node_id);
+  if (probe?.lastFailedAtMs !== null || probe.reply?.role !== 'main') return undefined;
+  const { confirmed_writes_safe: isSafe, term } = probe.reply;
+  if (isSafe !== true) return isSafe;
+  return term === membership.term && receiverStreams(positions) ? true : undefined;
+}
+
+function sayAsync(isSafe: boolean | undefined): Sentence {
+  if (isSafe === undefined) return say('This server cannot tell now whether a secondary has every confirmed sale.');
+  return isSafe
+    ? say('A sale is confirmed once a secondary has it on disk. Accounting and other programs do not wait.')
+    : say('Main may have confirmed sales that no secondary has. They would be lost with it.');
+}
+
+const durabilitySentences: Record<SyncState, Sentence> = {
   sync: say('A commit is acknowledged once a secondary has it on disk, too.'),
   degraded: say('Commits wait for no standby now although they should: what main acknowledges may be lost with it.'),
   stalled: say('Commits wait: no synchronous standby answers.'),

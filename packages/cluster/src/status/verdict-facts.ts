@@ -74,6 +74,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
   const role = configuredRole(membership);
   const copies = readCopies(context, membership);
   const { decision } = context.memory;
+  const durability = readDurability(context, membership);
   return {
     ...general,
     role,
@@ -98,7 +99,8 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     readiness: readinessFacts(context, membership.main_node_id),
     takeOver: takeOverFacts(context, membership),
     arbiter: arbiterFacts(context, membership),
-    durability: readDurability(context, membership).state,
+    durability: durability.state,
+    areSalesSafe: durability.state === 'async' && durability.confirmed_writes_safe === true,
     lateAfterMs: membership.settings.late_after_ms,
     offlineAfterMs: membership.settings.offline_after_ms,
   };

@@ -301,6 +301,11 @@ export const peerStatusReplySchema = z.object({
   damage: damageSchema.optional().catch(undefined),
   /** On main: each commit waits for one of these members. Missing: not known, or an older panel. */
   sync_node_ids: z.array(nodeIdSchema).optional(),
+  /**
+   * From main: a secondary has every confirmed write, and replies wait for one. False with `sync`, where commits wait instead.
+   * Missing: an older panel, whose replies never wait.
+   */
+  confirmed_writes_safe: z.boolean().optional(),
   ...sharedVerdictSchema.shape,
   /** It answers `noteServing`. Missing: an older panel. */
   offers_serving_report: z.boolean().optional(),

@@ -174,6 +174,8 @@ export const durabilityStatusSchema = sentenceSchema.extend({
    */
   state: z.enum(['async', 'sync', 'degraded', 'stalled', 'unknown']),
   since: timestampSchema.nullable(),
+  /** A secondary has every write that the panel has confirmed, and the next one waits too. Missing: not known on this server. */
+  confirmed_writes_safe: z.boolean().optional(),
 });
 export type DurabilityStatus = z.infer<typeof durabilityStatusSchema>;
 

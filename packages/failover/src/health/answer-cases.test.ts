@@ -90,6 +90,13 @@ testAnswers('can data be lost?', 'data_lost', [
     'before a second server has it.',
     { other: 'S2', lag_seconds: null },
   ],
+  ['sales wait for it', mainFacts({ areSalesSafe: true }), 'async', 'Yes, but no confirmed sale', { sales_safe: 1 }],
+  [
+    'sales wait for it, and it is far behind',
+    mainFacts({ areSalesSafe: true, ...copies({ lagSeconds: 9 }) }),
+    'behind',
+    'No confirmed sale is among them.',
+  ],
   ['it is far behind', mainFacts(copies({ lagSeconds: 9 })), 'behind', 'Yes, up to 9 s of writes'],
   [
     'it is far behind, but has received all',

@@ -83,7 +83,8 @@ function dataOnItsWay({ facts, findings }: Evaluated): Reply {
   if (behind !== undefined && behind.params['lost_seconds'] !== 0) {
     // Round up to 0.1 s, like the verdict: a loss must not appear as "0 s".
     const lag = { lag_ms: Math.ceil(Number(behind.params['lost_seconds']) * 10) * 100 };
-    return reply('behind', behind.params, say('Yes, up to {lag_ms} of writes', lag), behind);
+    const reason = inTurn(behind, facts.areSalesSafe === true ? say('No confirmed sale is among them.') : null);
+    return reply('behind', behind.params, say('Yes, up to {lag_ms} of writes', lag), reason);
   }
   if (durability === 'sync' && copy !== undefined) {
     const reason = say('A write counts as saved only when a second server has it on disk, too.');
@@ -100,11 +101,17 @@ function dataOnItsWay({ facts, findings }: Evaluated): Reply {
   // Show the lag only if `takeOver` has no blockers. Otherwise this copy may lack more writes than its lag says.
   const lagSeconds = takeOver.blockers.length === 0 ? (copy?.lagSeconds ?? null) : null;
   const other = copy?.name ?? null;
-  const reason = inTurn(
-    say('{main} saves a write before a second server has it.', { main }),
-    other === null || lagSeconds === null ? null : sayLagNow(other, lagSeconds),
-  );
-  return reply('async', { main, other, lag_seconds: lagSeconds }, say('Yes, the newest writes'), reason);
+  const lag = other === null || lagSeconds === null ? null : sayLagNow(other, lagSeconds);
+  const params = { main, other, lag_seconds: lagSeconds, sales_safe: Number(facts.areSalesSafe === true) };
+  if (facts.areSalesSafe === true) {
+    const reason = say(
+      '{main} confirms a sale only when a second server has it. The newest accounting and writes of other programs may be lost.',
+      { main },
+    );
+    return reply('async', params, say('Yes, but no confirmed sale'), inTurn(reason, lag));
+  }
+  const reason = say('{main} may confirm a write before a second server has it.', { main });
+  return reply('async', params, say('Yes, the newest writes'), inTurn(reason, lag));
 }
 
 function sayLagNow(other: string, lagSeconds: number): Phrase {

@@ -60,6 +60,8 @@ export interface VerdictFacts {
   /** null: this cluster has no arbiter. */
   readonly arbiter: ArbiterVerdictFacts | null;
   readonly durability: 'async' | 'sync' | 'degraded' | 'stalled' | 'unknown';
+  /** With `async`: main is known to confirm a sale only when a secondary has it, and a secondary has all earlier ones. */
+  readonly areSalesSafe?: boolean;
   /** `start`: the command that starts this server's Redis. null: not known. */
   /** Why this server's PostgreSQL counts as down, although it may run: it refuses the login, for example. */
   readonly databaseFault?: Sentence | undefined;

@@ -50,6 +50,11 @@ export function sayLossByLag(lag: { main: string; other: string; lost_seconds: n
   );
 }
 
+/** Follows `sayLossByLag`. A secondary that is behind makes sales slower, because their replies wait for it. */
+export function saySalesSafe(lag: { lost_seconds: number; sales_safe: number }): Sentence | null {
+  return lag.sales_safe === 1 && lag.lost_seconds > 0 ? say('No confirmed sale is among them.') : null;
+}
+
 /** If the lag changes by less than this each second, it is neither better nor worse. */
 const MIN_TREND = 0.05;
 

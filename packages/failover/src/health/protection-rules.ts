@@ -47,6 +47,7 @@ function outlookOf(facts: VerdictFacts, code: Outlook) {
     worst_lag_ms: Math.ceil((copy.worstLagSeconds ?? copy.lagSeconds ?? 0) * 10) * 100,
     // If main's panel hangs and its guard does not run, main takes writes even after its lease has ended.
     never_two: arbiter === null || arbiter.guardAlive === false ? 0 : 1,
+    sales_safe: Number(facts.areSalesSafe === true),
     rehearsed_ago_ms: rehearsal?.agoMs ?? null,
     rehearsal: sayLastRehearsal(facts),
     rehearsed_gap_ms: rehearsal?.ok === true ? rehearsal.gapMs : null,
@@ -74,12 +75,22 @@ function sayWhoTakesOver(code: Outlook, params: Protection): Sentence {
       params,
     );
   }
+  if (params.sales_safe === 1) {
+    return say('If {main} is lost now, {other} takes over in about {after_ms}, and no confirmed sale is lost.', params);
+  }
   return say(
     params.never_two === 1
       ? 'If {main} is lost now, {other} takes over in about {after_ms}, and the arbiter gives the right to write to one server at a time.'
       : 'If {main} is lost now, {other} takes over in about {after_ms}.',
     params,
   );
+}
+
+/** The headline has room for one promise. If that is about sales, the arbiter's follows in the consequence. */
+function sayOneWriter({ sales_safe: salesSafe, never_two: neverTwo }: Protection): Sentence | null {
+  return salesSafe === 1 && neverTwo === 1
+    ? say('The arbiter gives the right to write to one server at a time.')
+    : null;
 }
 
 function protectedRow(code: Outlook): VerdictRow {
@@ -93,7 +104,7 @@ function protectedRow(code: Outlook): VerdictRow {
     when: (facts) => outlookOf(facts, code),
     words: (params) => [
       sayWhoTakesOver(code, params),
-      inTurn(say('Automatic failover is armed.'), params.rehearsal, params.backup),
+      inTurn(say('Automatic failover is armed.'), sayOneWriter(params), params.rehearsal, params.backup),
     ],
   });
 }

@@ -10,7 +10,7 @@ import { sayNoRoom } from './disk-space.ts';
 import { sayStart } from './start-database.ts';
 import type { CopyFacts, VerdictFacts } from './facts.ts';
 import { explainFailedRejoin, sayRejoinFailed } from './failed-rejoin.ts';
-import { sayLag, sayLossByLag, sayTrend, sayUnknownLoss } from './lag-messages.ts';
+import { sayLag, sayLossByLag, saySalesSafe, sayTrend, sayUnknownLoss } from './lag-messages.ts';
 import { sayDivergence, sayRepair, sayRows, totalOf } from './missing-rows.ts';
 import { consequenceOf, row, type VerdictRow } from './rule.ts';
 import type { ServerNames, ShortWords } from './traits.ts';
@@ -234,12 +234,15 @@ const behind: readonly VerdictRow[] = [
       if (copy === undefined) return null;
       const { name: other, nodeId, lagSeconds, lagBytes, lagTrend = null, notArrivedSeconds } = copy;
       const lag = { lag_seconds: lagSeconds ?? 0, lag_bytes: lagBytes, lag_trend: lagTrend };
-      const lost = { lost_seconds: notArrivedSeconds ?? lagSeconds ?? 0 };
+      const lost = {
+        lost_seconds: notArrivedSeconds ?? lagSeconds ?? 0,
+        sales_safe: Number(facts.areSalesSafe === true),
+      };
       return { main: facts.main, other, node_id: nodeId, ...lag, ...lost, is_by_hand: isByHand(facts) };
     },
     words: (params) => {
       const values = { ...params, lag_ms: params.lag_seconds * 1_000 };
-      return [sayLag(values), inTurn(sayTrend(values), sayLossByLag(params))];
+      return [sayLag(values), inTurn(sayTrend(values), sayLossByLag(params), saySalesSafe(params))];
     },
     brief: briefLag,
   }),

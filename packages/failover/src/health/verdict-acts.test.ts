@@ -130,3 +130,17 @@ test('writes that have arrived at the copy are not called lost, even if it repla
   expect(evaluate(facts(2)).consequence).toContain('up to 2 s of writes are lost');
   expect(evaluate(facts(null)).consequence).toContain('up to 9 s of writes are lost');
 });
+
+test('a lag spares confirmed sales only while replies wait', () => {
+  const consequence = (areSalesSafe: boolean) =>
+    evaluate(mainFacts({ areSalesSafe, copies: [copyFacts({ lagSeconds: 9 })] })).consequence;
+  expect(consequence(true)).toMatch(/up to 9 s of writes are lost\. No confirmed sale is among them\.$/);
+  expect(consequence(false)).not.toContain('sale');
+});
+
+test('the promise about sales moves that of the arbiter from the headline to the consequence', () => {
+  const verdict = evaluate(mainFacts({ areSalesSafe: true, arbiter: { state: 'ok', guardAlive: true, beside: null } }));
+  expect(verdict.code).toBe('protected_arbiter');
+  expect(verdict.sentence).toMatch(/, and no confirmed sale is lost\.$/);
+  expect(verdict.consequence).toContain('The arbiter gives the right to write to one server at a time.');
+});

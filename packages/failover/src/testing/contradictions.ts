@@ -21,9 +21,11 @@ export const PROMISED: readonly Promised[] = [
   { said: /writes stop until somebody|you decide\./, question: 'who_decides', answer: 'You' },
   { said: /(?<!Perhaps )[Nn]obody can save(?!\. Bring)/, question: 'without_writes', answer: 'Nobody can write now' },
   { said: /nothing that was saved is lost/, question: 'data_lost', answer: 'No' },
+  { said: /no confirmed sale is lost/, question: 'data_lost', answer: 'Yes, but no confirmed sale' },
+  { said: /No confirmed sale is among them/, question: 'data_lost', answer: 'Yes, up to' },
   { said: /newest ones may be lost/, question: 'data_lost', answer: 'Yes' },
   { said: /up to ([\d.]+ \w+) of writes are lost/, question: 'data_lost', answer: 'Yes, up to $1 of writes' },
-  { said: /the arbiter gives the right to write to one server at a time/, question: 'two_writers', answer: 'No' },
+  { said: /[Tt]he arbiter gives the right to write to one server at a time/, question: 'two_writers', answer: 'No' },
   { said: /two servers may write/, question: 'two_writers', answer: 'Yes' },
 ];
 

@@ -207,7 +207,7 @@ const OF_COPIES: Readonly<Record<string, Case>> = {
     says: /^Tripoli DC2 receives nothing.*nobody takes over by itself\.$/,
   },
   behind: {
-    facts: secondaryFacts(copy({ lagSeconds: 42, lagBytes: 3_100_000, lagTrend: -0.5 })),
+    facts: secondaryFacts({ ...copy({ lagSeconds: 42, lagBytes: 3_100_000, lagTrend: -0.5 }), areSalesSafe: true }),
     level: 'at_risk',
     act: 'look_at_server',
     says: /^Tripoli DC2 is far behind: 42 s \(3\.1 MB\).*catching up, about 84 s left.*42 s of writes/,
@@ -325,10 +325,10 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     says: /Tripoli DC2 does not take over by itself/,
   },
   protected: {
-    facts: mainFacts(),
+    facts: mainFacts({ areSalesSafe: true }),
     level: 'protected',
     act: 'promote',
-    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s\. Automatic failover is armed\.$/,
+    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s, and no confirmed sale is lost\. Automatic failover is armed\.$/,
   },
   protected_sync: {
     facts: secondaryFacts({ durability: 'sync' }),

@@ -22,7 +22,7 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   sync: {
     title: t`Switch to sync`,
     patch: { durability: 'sync' },
-    meaning: t`A write counts as saved only when a second server has it on disk, too. So a lost main loses none.`,
+    meaning: t`Every write, also of accounting and other programs, counts as saved only when a second server has it on disk. So a lost main loses none.`,
     effects: [
       t`Each write takes one round trip to the second server longer.`,
       t`If no second server answers, writes wait: with an arbiter for seconds, without one until you allow async.`,
@@ -31,10 +31,10 @@ const choices = (status: ClusterStatus): Record<SettingChoice, Choice> => ({
   async: {
     title: t`Switch to async`,
     patch: { durability: 'async' },
-    meaning: t`A write counts as saved as soon as main has it.`,
+    meaning: t`The panel confirms a sale when a second server has it on disk. Accounting and other programs do not wait.`,
     effects: [
-      t`If main is lost, the newest writes may be lost with it.`,
-      t`A second server that is away no longer stops writes.`,
+      t`If main is lost, their newest writes may be lost with it.`,
+      t`A second server that is away no longer stops writes: main goes on alone, and those sales may be lost too.`,
     ],
   },
   automatic: {

@@ -22,6 +22,11 @@ const values = (): Record<DurabilityStatus['wanted'], string> => ({
   sync: t`Main and a secondary`,
 });
 
+function waitsForText({ state, wanted, confirmed_writes_safe: isSafe }: DurabilityStatus): string {
+  if (state === 'async' && wanted === 'async' && isSafe === true) return t`Main; sales wait for a secondary too`;
+  return values()[state === 'degraded' ? 'async' : wanted];
+}
+
 const states = (): Record<DurabilityStatus['state'], string> => ({
   async: t`async`,
   sync: t`sync`,
@@ -60,8 +65,7 @@ export function DurabilityRow({ status }: DurabilityProps) {
         </>
       }
     >
-      {values()[durability.state === 'degraded' ? 'async' : durability.wanted]}{' '}
-      <Badge tone={tones[durability.state]}>{states()[durability.state]}</Badge>
+      {waitsForText(durability)} <Badge tone={tones[durability.state]}>{states()[durability.state]}</Badge>
       {isFailing ? <State durability={durability} /> : null}
     </ActRow>
   );
