@@ -1,6 +1,7 @@
 /** Tests what an admin is told before an emergency promotion, and whose name it asks for (docs/api.md#one-button-one-confirmation). */
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
+import { defaultClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { expect, test } from 'vitest';
 import { probeMainPort } from '../peers/probe-peers.ts';
 import { changeMembership } from '../state/change-membership.ts';
@@ -171,14 +172,35 @@ test('the time without writes includes a whole reboot, although main answers aga
   expect(lastWrite()).toBe('2026-01-01T00:00:00Z');
 });
 
+const SALES_ARE_LOST = 'If main still ran after the last contact, the sales that it confirmed since then are lost.';
+
 test.each([false, true])('the loss behind a cut link is unknown, not 0 (arbiter: %s)', async (hasArbiter) => {
   await using lost = await afterLossOfMain({ hasArbiter });
   await panel(lost, silent);
   await port(lost, silent);
   expect(evaluateOwnPromotion(lost.context).forecast).toMatchObject({
     lossBytes: null,
-    sentence: 'The loss is unknown: anything written after 2026-01-01T00:00:00Z.',
+    sentence: `The loss is unknown: anything written after 2026-01-01T00:00:00Z. ${SALES_ARE_LOST}`,
+    report: { sentence: expect.stringMatching(/If the old main still ran .* are missing\.$/) as string },
   });
+});
+
+test('warns of sales confirmed alone if main refuses connections, but not while its WAL arrives', async () => {
+  await using lost = await afterLossOfMain({ hasArbiter: false });
+  await probeMainPort(lost.context);
+  expect(evaluateOwnPromotion(lost.context).forecast.sentence).toContain(SALES_ARE_LOST);
+  lost.disk.receives();
+  await lost.look();
+  expect(evaluateOwnPromotion(lost.context).forecast.sentence).not.toContain('sales');
+});
+
+test('does not warn of sales confirmed alone with sync', async () => {
+  const settings = { ...defaultClusterSettings, durability: 'sync' } as const;
+  await using lost = await afterLossOfMain({ hasArbiter: false, changes: { settings } });
+  await panel(lost, silent);
+  await port(lost, silent);
+  const { sentence, report } = evaluateOwnPromotion(lost.context).forecast;
+  expect(`${sentence} ${report.sentence}`).not.toContain('sales');
 });
 
 test('nothing is forecast as lost if main refuses all connections, or if its WAL still arrives', async () => {

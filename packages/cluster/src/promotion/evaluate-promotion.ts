@@ -7,6 +7,7 @@ import { hasEveryCommit, isSyncInForce, whyMainMayHaveMore } from '@proxpanel/fa
 import { secondariesAhead } from '@proxpanel/failover/blockers/peer-blockers';
 import {
   forecastLoss,
+  withSalesConfirmedAlone,
   withUnseenWrites,
   type LossFacts,
   type LossForecast,
@@ -61,17 +62,33 @@ export function evaluateOwnPromotion(context: PromotionContext, ignoreLock = fal
   const evaluation = evaluatePromotion(facts);
   const nameOf = ({ nameToType }: PromotionEvaluation): string | null =>
     nameToType === null ? null : ((nameToType === 'main' ? mainPeer(membership) : membership)?.display_name ?? null);
-  // This holds in nearly every emergency, so it changes the forecast but adds no warning.
-  const mayWriteUnseen =
-    facts.mainContact !== 'refuses' && !receiverStreams(context.memory.positions) && !hasEveryCommit(view);
   return {
     ...evaluation,
-    forecast: mayWriteUnseen ? withUnseenWrites(facts.lossForecast) : facts.lossForecast,
+    forecast: shownForecast(context, membership, view, facts),
     insteadNodeId: better?.nodeId ?? null,
     confirmName: nameOf(evaluation),
     earlierName:
       facts.mainContact === 'refuses' ? nameOf(evaluatePromotion({ ...facts, mainContact: 'silent' })) : null,
   };
+}
+
+/** Adds what main may have written unseen. That holds in nearly every emergency, so it adds no warning. */
+function shownForecast(
+  context: PromotionContext,
+  membership: Membership,
+  view: CandidateView,
+  { lossForecast, mainContact }: PromotionFacts,
+): LossForecast {
+  if (receiverStreams(context.memory.positions) || hasEveryCommit(view)) return lossForecast;
+  const forecast = mainContact === 'refuses' ? lossForecast : withUnseenWrites(lossForecast);
+  // A main that refuses connections now may have gone on alone before it stopped.
+  const mayHaveSold = mainContact !== 'answers' && !didCommitsWait(context, membership, view);
+  return mayHaveSold ? withSalesConfirmedAlone(forecast) : forecast;
+}
+
+/** Without an arbiter, commits wait for as long as the setting says so. */
+function didCommitsWait({ arbiter }: PromotionContext, { settings }: Membership, view: CandidateView): boolean {
+  return arbiter.configured ? isSyncInForce(view) : settings.durability === 'sync';
 }
 
 /** Returns what this server knows of main when it takes over from it. The checklist after the failover shows it. */
@@ -81,10 +98,7 @@ export function describeReplacedMain(context: PromotionContext): ReplacedMain {
   // An answer is no sign of writes: after a reboot, main answers and sends WAL while it is read-only.
   const { writableMs } = contactWith(context, membership.main_node_id);
   const heardAt = writableMs === undefined ? null : instant(context.clock.nowMs() - (bootMs(context) - writableMs));
-  // Without an arbiter, commits wait for as long as the setting says so.
-  const wasSync = context.arbiter.configured
-    ? isSyncInForce(candidateView(context, membership))
-    : membership.settings.durability === 'sync';
+  const wasSync = didCommitsWait(context, membership, candidateView(context, membership));
   return { heard_at: heardAt, lost_bytes: lossBytes, lost_known_at: knownAt, ...(wasSync ? { was_sync: true } : {}) };
 }
 

@@ -70,6 +70,18 @@ export function withUnseenWrites(forecast: LossForecast): LossForecast {
   return { lossBytes: null, knownAt, waitBytes, ...inTurn(unknown, describeWait(waitBytes)), report: unknown };
 }
 
+/**
+ * Extends a forecast for a silent main whose commits do not wait. It goes on alone when it misses its secondary, and the
+ * secondary cannot tell that from a dead main. The numbers stay as they are.
+ */
+export function withSalesConfirmedAlone(forecast: LossForecast): LossForecast {
+  const before = say('If main still ran after the last contact, the sales that it confirmed since then are lost.');
+  const after = say(
+    'If the old main still ran after the last contact, the sales that it confirmed since then are missing.',
+  );
+  return { ...forecast, ...inTurn(forecast, before), report: inTurn(forecast.report, after) };
+}
+
 type Loss = Told & Pick<LossForecast, 'lossBytes' | 'knownAt'>;
 
 function lossSeenHere(
