@@ -64,6 +64,9 @@ export const eventTypeSchema = z.enum([
   'nightly_backup',
   /** Never written to a journal, for the same reason. */
   'node_renamed',
+  /** Never written to a journal. The database has these two under an older type (ports/shared/stored-event.ts of the cluster). */
+  'alone_started',
+  'alone_ended',
   /** A journal has the rest under an older type, for the same reason. */
   'hook_ran',
   'damage_found',

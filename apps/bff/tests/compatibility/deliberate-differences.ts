@@ -78,6 +78,11 @@ export const deliberateDifferences: readonly Difference[] = [
     reason: 'This event goes only to the database.',
   },
   {
+    until: '87156a36',
+    pattern: /journal\[\]\.type: "alone_(started|ended)"/,
+    reason: 'These events go only to the database, which has them under types that every release knows.',
+  },
+  {
     until: '3729eb0f',
     pattern: /heartbeat body\.(was_main|comes_back):|discard body\.reason:/,
     reason: 'A secondary that follows sends neither flag, and a refused discard is repeated without its reason.',

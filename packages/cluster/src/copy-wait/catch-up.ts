@@ -14,6 +14,20 @@ export interface Sample {
 
 export function changeState(waits: CopyWaits, state: CopyWaits['state'], nowMs: SteadyMs): void {
   Object.assign(waits, { state, changedMs: nowMs, mark: null });
+  noteEpisode(waits, nowMs);
+}
+
+/** An episode may begin and end between two ticks, so it is noted here. The next tick records it, and no reply waits for that. */
+function noteEpisode(waits: CopyWaits, nowMs: SteadyMs): void {
+  const { state, episode } = waits;
+  if (state === 'safe' && episode !== null) episode.endedMs ??= nowMs;
+  if (state !== 'alone') return;
+  if (episode === null) {
+    waits.episode = { startedMs: nowMs, endedMs: null, count: 1, recordedAtMs: null, isInherited: false };
+  } else if (episode.endedMs !== null) {
+    episode.endedMs = null;
+    episode.count += 1;
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 /** What the code in `copy-wait/` uses, and what it keeps in memory (docs/safety.md#confirmed-writes). */
+import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
 import type { ObservingContext } from '../observing/context.ts';
-import type { SteadyMs } from '../ports/clocks.ts';
+import type { SteadyMs, WallMs } from '../ports/clocks.ts';
 
 /** A committed write whose reply waits. It stays in the queue even if its caller has left. */
 export interface Waiter {
@@ -10,6 +11,27 @@ export interface Waiter {
   /** What the secondary must have flushed. null: PostgreSQL was not asked since the commit. */
   lsn: bigint | null;
   readonly resolve: (isSaved: boolean) => void;
+}
+
+/** From the state `alone` to the state `safe`. If main goes on alone again before the end is recorded, the episode continues. */
+export interface AloneEpisode {
+  readonly startedMs: SteadyMs;
+  /** null: it lasts. */
+  endedMs: SteadyMs | null;
+  /** How often main went on alone. */
+  count: number;
+  /** The time of its start in History. null: it is not recorded yet. */
+  recordedAtMs: WallMs | null;
+  /** It began before this panel's start or under another main, so its length and its count are not known. */
+  isInherited: boolean;
+}
+
+export interface AloneHistory {
+  /** The term in which this server has looked for an episode that History has without an end. */
+  searchedTerm: number | null;
+  lastEndedMs: SteadyMs;
+  /** Events that the database has not taken yet. */
+  unsaved: readonly ClusterEvent[];
 }
 
 export interface CopyWaits {
@@ -28,6 +50,8 @@ export interface CopyWaits {
   changedMs: SteadyMs;
   /** A position that main had after that change. A secondary that reaches it soon has caught up. */
   mark: { readonly lsn: bigint; readonly atMs: SteadyMs } | null;
+  /** null: History has all that has happened. */
+  episode: AloneEpisode | null;
 }
 
 export function createCopyWaits(): CopyWaits {
@@ -39,15 +63,17 @@ export function createCopyWaits(): CopyWaits {
     state: 'unproved',
     changedMs: -Infinity,
     mark: null,
+    episode: null,
   };
 }
 
 export interface CopyWaitMemory {
   readonly copyWaits: CopyWaits;
+  readonly aloneHistory: AloneHistory;
 }
 
 export function createCopyWaitMemory(): CopyWaitMemory {
-  return { copyWaits: createCopyWaits() };
+  return { copyWaits: createCopyWaits(), aloneHistory: { searchedTerm: null, lastEndedMs: -Infinity, unsaved: [] } };
 }
 
 export interface CopyWaitContext extends ObservingContext {

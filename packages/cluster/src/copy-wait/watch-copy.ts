@@ -4,8 +4,14 @@ import { readFlushes } from './await-copy.ts';
 import { changeState, noteCatchUp } from './catch-up.ts';
 import type { CopyWaitContext } from './context.ts';
 import { copiedLsn, needsCopy } from './copied-lsn.ts';
+import { recordAloneEpisodes } from './record-alone-episodes.ts';
 
 export async function watchCopy(context: CopyWaitContext): Promise<void> {
+  await updateState(context);
+  await recordAloneEpisodes(context);
+}
+
+async function updateState(context: CopyWaitContext): Promise<void> {
   const { clock, database, nodeFile } = context;
   const { copyWaits: waits } = context.memory;
   const { membership } = nodeFile.get();

@@ -27,6 +27,8 @@ export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   'backup_done',
   'nightly_backup',
   'node_renamed',
+  'alone_started',
+  'alone_ended',
 ]);
 
 export interface EventInput {

@@ -67,6 +67,8 @@ export const groupOfEvent: Readonly<Record<EventType, EventGroup>> = {
   redis_alert: 'trouble',
   durability_degraded: 'trouble',
   durability_restored: 'trouble',
+  alone_started: 'trouble',
+  alone_ended: 'trouble',
   arbiter_lost: 'trouble',
   arbiter_back: 'trouble',
   settings_changed: 'settings',

@@ -48,6 +48,8 @@ afterAll(async () => {
 test.each([
   {},
   { type: 'node_left' },
+  { type: 'alone_started' },
+  { type: 'durability_degraded' },
   { group: 'change_of_main' },
   { group: 'trouble', severity: 'critical' },
   { node: '2' },
@@ -67,6 +69,15 @@ test.each([
   const expected = events.filter((event) => matchesFilters(event, filters)).toReversed();
   const page = await rows.listEvents({ ...filters, limit: 200 });
   expect(page.events.map(({ id }) => id)).toEqual(expected.map(({ id }) => id));
+});
+
+test('stores the events about going on alone under types that older members know', async () => {
+  const written = events.filter(({ type }) => type.startsWith('alone_'));
+  const ids = written.map(({ id }) => id);
+  const stored = await server.query('SELECT type FROM cluster_events WHERE id = ANY ($1) ORDER BY at', [ids]);
+  expect(stored).toEqual([{ type: 'durability_degraded' }, { type: 'durability_restored' }]);
+  const { events: read } = await rows.listEvents({ limit: 200 });
+  expect(read.filter(({ id }) => ids.includes(id))).toEqual(written.toReversed());
 });
 
 test('each group has events, and a filtered list goes on page by page', async () => {

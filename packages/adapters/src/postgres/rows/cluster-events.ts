@@ -4,6 +4,7 @@
 import { sql, type Kysely, type RawBuilder, type SqlBool } from 'kysely';
 import { cursorOf, placeOfCursor } from '@proxpanel/cluster/ports/shared/event-cursor';
 import { fromJournalEvent } from '@proxpanel/cluster/ports/shared/journal-event';
+import { fromStoredEvent, toStoredEvent } from '@proxpanel/cluster/ports/shared/stored-event';
 import {
   groupOfEvent,
   type ClusterEvent,
@@ -31,7 +32,7 @@ export async function appendEvents(db: Kysely<Tables>, events: readonly ClusterE
   await sql`
     INSERT INTO cluster_events (id, at, type, node_id, actor, severity, message, rule, details)
     SELECT id, at, type, node_id, actor, severity, message, rule, details
-      FROM jsonb_to_recordset(${storedJson(events.map(fromJournalEvent))}::jsonb)
+      FROM jsonb_to_recordset(${storedJson(events.map(fromJournalEvent).map(toStoredEvent))}::jsonb)
         AS event (id uuid, at timestamptz, type text, node_id int, actor text, severity text, message text, rule int,
                   details jsonb)
         ON CONFLICT (id) DO NOTHING`.execute(db);
@@ -53,7 +54,7 @@ export async function listEvents(db: Kysely<Tables>, query: ListEventsQuery): Pr
   }
   // Read one event more than asked for, to know whether there is a next page.
   const rows = await select.limit(query.limit + 1).execute();
-  const events = rows.slice(0, query.limit);
+  const events = rows.slice(0, query.limit).map(fromStoredEvent);
   const last = events.at(-1);
   return { events, next_before: rows.length > events.length && last !== undefined ? cursorOf(last) : null };
 }
@@ -64,7 +65,7 @@ export async function listEvents(db: Kysely<Tables>, query: ListEventsQuery): Pr
  */
 function conditionsOf({ type, group, severity, node, actor = '', from, to, q = '' }: EventFilters): Condition[] {
   const conditions: Condition[] = [];
-  if (type !== undefined) conditions.push(sql`type = ${type}`);
+  if (type !== undefined) conditions.push(sql`coalesce(details ->> 'stored_for', type) = ${type}`);
   if (group !== undefined) conditions.push(sql`type = ANY (${typesOf(group)}::text[])`);
   if (severity !== undefined) conditions.push(sql`severity = ${severity}`);
   if (node !== undefined) conditions.push(sql`node_id = ${node}`);

@@ -54,6 +54,8 @@ export function typeText(type: EventType): string {
     node_diverged: t`Node diverged`,
     durability_degraded: t`Durability degraded`,
     durability_restored: t`Durability restored`,
+    alone_started: t`Main went on alone`,
+    alone_ended: t`Main no longer alone`,
     hold_set: t`Pause started`,
     hold_ended: t`Pause ended`,
     failover_acknowledged: t`Resumed after a failover`,

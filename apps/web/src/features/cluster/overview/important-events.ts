@@ -9,6 +9,7 @@ const steps: ReadonlySet<EventType> = new Set<EventType>([
   'failover_acknowledged',
   'checklist_changed',
   'node_online',
+  'alone_ended',
 ]);
 
 /** Returns the events that matter to somebody who looks for a minute. */
