@@ -12,7 +12,7 @@ const untranslated = { failOnMissing: true, failOnCompileError: true };
 
 /**
  * Leaves the schemas out of the endpoint table (docs/decisions.md#one-endpoint-table), and with them zod. The built page needs
- * only methods and paths to send a request. So a browser loads a fifth less before it shows the first page.
+ * only methods, paths and waits to send a request. So a browser loads a fifth less before it shows the first page.
  */
 const endpointsWithoutSchemas: Plugin = {
   name: 'endpoints-without-schemas',
@@ -21,7 +21,8 @@ const endpointsWithoutSchemas: Plugin = {
     if (!id.endsWith('/contracts/src/api/endpoints.ts')) return null;
     const { endpoints } = (await import(id)) as typeof Table;
     const rows = Object.entries(endpoints).map(([name, { method, path, access, ...row }]) => {
-      return [name, { method, path, access, ...('body' in row ? { body: {} } : {}) }];
+      const copyWait = 'copyWait' in row ? row.copyWait : undefined;
+      return [name, { method, path, access, copyWait, ...('body' in row ? { body: {} } : {}) }];
     });
     return { code: `export const endpoints = ${JSON.stringify(Object.fromEntries(rows))};`, moduleType: 'js' };
   },

@@ -5,7 +5,7 @@ import { totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-ro
 import { MAX_ANSWERED_DUPLICATES } from '@proxpanel/contracts/cluster/row-decisions';
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import { call, ON_MAIN_MS } from './client.ts';
+import { call } from './client.ts';
 import { addedRowsQuery, openRowsOf, refreshOutcomes } from './lost-rows.ts';
 import { queryKeys } from './query-keys.ts';
 
@@ -23,7 +23,7 @@ async function callAddAll(client: QueryClient, id: string, body: BodyInputOf<'ad
   // An older main refuses these fields.
   const { offers_changes: changes, offers_questions: questions } = await client.ensureQueryData(addedRowsQuery(id));
   const offered = { with_changes: changes, with_questions: questions };
-  return call('addAllRows', { params: { id }, body: { ...body, ...offered }, timeout_ms: ON_MAIN_MS });
+  return call('addAllRows', { params: { id }, body: { ...body, ...offered } });
 }
 
 /** A preview may take long, so main is asked once for each `round`. */
@@ -120,7 +120,7 @@ export function useAnswerDuplicates(onSuccess: (result: AddAllResult, answer: Gr
           .slice(start, start + MAX_ANSWERED_DUPLICATES)
           .map(({ number, main_id: mainsId }) => ({ number, main_id: mainsId }));
         const body = { if_duplicate: choice, rows };
-        return call('answerDuplicates', { params: { id }, body, timeout_ms: ON_MAIN_MS });
+        return call('answerDuplicates', { params: { id }, body });
       };
       return during(id, pairs.length, async () => {
         let sum = await send(0);

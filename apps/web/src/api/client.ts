@@ -18,8 +18,8 @@ import { ApiError, isNotSignedIn } from './errors.ts';
 import { isErrorCode, translatedFault } from './fault-words.ts';
 import { withIdempotencyKey } from './idempotency.ts';
 
-/** Longer than the server holds a write during a switchover. */
-const PANEL_WRITE_MS = 60_000;
+/** Longer than the server holds a write during a switchover (25 s), plus its longest wait for a secondary (60 s). */
+const PANEL_WRITE_MS = 90_000;
 /** Longer than a secondary waits for main. */
 export const ON_MAIN_MS = 35_000;
 
@@ -43,7 +43,7 @@ export type RequestOf<Name extends EndpointName> = ParamsPart<Name> & BodyPart<N
 
 export type CallOptions<Name extends EndpointName> = {
   signal?: AbortSignal;
-  /** How long to wait for the reply. Default: 15 000 ms, and `PANEL_WRITE_MS` for a write of the panel's data. */
+  /** How long to wait for the reply. Default: 15 000 ms, and `PANEL_WRITE_MS` for a write that waits for a secondary. */
   timeout_ms?: number;
 } & RequestOf<Name>;
 
@@ -236,8 +236,10 @@ function exchange(name: EndpointName, options: LooseOptions, sendWith: typeof se
   if (method === 'GET' || access === 'everyone') return ask({});
   const isKeyStored = takesIdempotencyKey(endpoint);
   const write = { method, url: urlOf(path, options), content: contentOf(endpoint, options)?.content, isKeyStored };
+  // Not `copyWaitOf`, whose module would bring zod into the first page.
+  const mayWait = isKeyStored || (endpoint.copyWait ?? 'none') !== 'none';
   return withIdempotencyKey(write, (key) =>
-    ask({ headers: { [IDEMPOTENCY_HEADER]: key }, ...(isKeyStored ? { timeout_ms: PANEL_WRITE_MS } : {}) }),
+    ask({ headers: { [IDEMPOTENCY_HEADER]: key }, ...(mayWait ? { timeout_ms: PANEL_WRITE_MS } : {}) }),
   );
 }
 

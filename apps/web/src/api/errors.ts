@@ -31,6 +31,8 @@ export class ApiError extends Error {
   readonly operationId: string | null;
   /** The outcome of a write is unknown, and its key makes a repeat safe (idempotency.ts). */
   mayBeSaved = false;
+  /** The write has no such key, and the outcome of an earlier attempt was unknown. */
+  followsUnknownOutcome = false;
 
   constructor(message: string, facts: ApiErrorFacts) {
     super(message);

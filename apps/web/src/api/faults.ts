@@ -6,9 +6,9 @@ import { refusedBy } from './reasons.ts';
 /** Returns what a dialog shows for an error. null: there is no error. */
 export function shownFault(error: Error | null) {
   if (error === null) return null;
-  const mayBeSaved = error instanceof ApiError && error.mayBeSaved;
-  const advice = mayBeSaved ? [t`This may have been saved. Send it again here, unchanged: it is not saved twice.`] : [];
-  const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY' && !mayBeSaved;
+  const advice = error instanceof ApiError ? adviceOf(error) : [];
+  // This notice says that nothing was saved.
+  const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY' && advice.length === 0;
   const mainServer = isReadOnly ? error.mainServer : null;
   return {
     sentence: sentenceOf(error),
@@ -17,6 +17,11 @@ export function shownFault(error: Error | null) {
     isReadOnly,
     mainServer,
   };
+}
+
+function adviceOf({ mayBeSaved, followsUnknownOutcome }: ApiError): string[] {
+  if (mayBeSaved) return [t`This may have been saved. Send it again here, unchanged: it is not saved twice.`];
+  return followsUnknownOutcome ? [t`An earlier attempt may have been saved.`] : [];
 }
 
 /** Says whether the change failed because another person has changed the row since the form was opened. */

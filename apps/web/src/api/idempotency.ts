@@ -33,9 +33,14 @@ export async function withIdempotencyKey<Reply>(write: Write, send: (key: string
     if (unconfirmed === attempt) unconfirmed = null;
     return reply;
   } catch (error) {
-    if (write.isKeyStored && error instanceof ApiError) noteFailure(attempt, error);
+    if (error instanceof ApiError) (write.isKeyStored ? noteFailure : noteFailureWithoutKey)(attempt, error);
     throw error;
   }
+}
+
+function noteFailureWithoutKey(attempt: { mayBeSaved: boolean }, error: ApiError): void {
+  error.followsUnknownOutcome = attempt.mayBeSaved;
+  attempt.mayBeSaved ||= error.code === 'OUTCOME_UNKNOWN';
 }
 
 function noteFailure(attempt: { mayBeSaved: boolean }, error: ApiError): void {

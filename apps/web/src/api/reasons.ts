@@ -16,8 +16,9 @@ export function blockedOnAnyMember({ allowed, reasons }: Availability): string[]
 
 /** Returns the sentences that say why the server refused a call. */
 export function refusedBy(error: unknown): string[] {
-  // The reason of BUSY is for programs, and repeats the error's own sentence.
-  return error instanceof ApiError && error.code !== 'BUSY' ? error.reasons.map(saidText) : [];
+  // The reasons of these two codes are for programs, and repeat the error's own sentence.
+  if (!(error instanceof ApiError) || error.code === 'BUSY' || error.code === 'OUTCOME_UNKNOWN') return [];
+  return error.reasons.map(saidText);
 }
 
 /** Says whether `among` contains `code`. Ignores case: codes are lower case in reasons and upper case in errors. */

@@ -51,7 +51,7 @@ export function useGiveUpRows(id: string) {
   return useMutation({
     ...DECISION,
     mutationFn: async ({ body, reminders = [], ifSettled }: RowsToGiveUp) => {
-      const giving = call('giveUpRows', { params: { id }, body, timeout_ms: ON_MAIN_MS });
+      const giving = call('giveUpRows', { params: { id }, body });
       const { given_up: counts } = await giving.finally(() => refreshOutcomes(client, id));
       if (totalOf(counts) > 0 || ifSettled === undefined) return reminders;
       const { added } = await client.ensureQueryData(addedRowsQuery(id));

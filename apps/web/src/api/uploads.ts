@@ -5,8 +5,8 @@ import { queryKeys } from './query-keys.ts';
 import { useChange } from './use-api-action.ts';
 import { useApiQuery } from './use-api-query.ts';
 
-/** Time-out for an upload. Long enough for 5 MB over a slow connection. */
-const UPLOAD_MS = 120_000;
+/** Time-out for an upload. Long enough for 5 MB over a slow connection, and the wait for a secondary. */
+const UPLOAD_MS = 180_000;
 
 /** Returns the image's address. It contains the image's hash, so the browser may cache it for ever. */
 export function imageAddress(upload: Upload): string {

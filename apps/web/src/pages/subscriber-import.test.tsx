@@ -142,12 +142,14 @@ test('a running import shows its progress, and Cancel ends its request', async (
 
 test.each<[string, ImportLine[]]>([
   ['The server ended its reply too early.', []],
+  ['Saved or not.', [{ type: 'fault', code: 'OUTCOME_UNKNOWN', error: 'Saved or not.' }]],
   ['The database is away.', [{ type: 'fault', code: 'DATABASE_DOWN', error: 'The database is away.' }]],
 ])('after "%s" a new check says what was saved', async (sentence, lines) => {
   replyWith((query) => (query['dry_run'] === 'true' ? [CHECKED] : lines));
   const user = await openWith(csv());
   await user.click(await button('Import'));
   await screen.findByText(sentence);
+  expect(screen.queryByText(/Nothing was saved/)).toBeNull();
   replyWith(() => [{ ...CHECKED, counts: { ...COUNTS, added: 0, unchanged: 2 } }]);
   await user.click(await button('Check again'));
   await screen.findByText(/Nothing to import/);
