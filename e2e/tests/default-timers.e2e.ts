@@ -20,7 +20,7 @@ test('both pages are right within two polls after each change, with no false ala
     return statuses;
   };
   const expectProtected = async (main: string) => {
-    const statuses = await expectOnBoth('protected', `If ${main} is lost now`);
+    const statuses = await expectOnBoth('protected', `If ${main} is lost`);
     for (const { nodes, paths } of statuses) {
       expect(nodes.map(({ status }) => status)).toEqual(['online', 'online']);
       expect(nodes.filter((node) => node.takes_writes).map((node) => node.display_name)).toEqual([main]);

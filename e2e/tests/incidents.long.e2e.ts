@@ -183,7 +183,7 @@ test('one incident, one story: on both pages and on the phone', async ({ browser
   });
 });
 
-const PROTECTED = /is lost now, .* takes over/;
+const PROTECTED = /is lost( now)?, .* takes over/;
 const PAUSED = /failover is paused/;
 const MAY_TAKE_OVER = /is silent, and may take over/;
 const NO_SPARE = /^\w+ has no spare: .* may take over in/;

@@ -6,7 +6,7 @@ import { sharedPair, sharePair } from '../support/shared-pair.ts';
 
 sharePair({ environment: { AUTO_FAILOVER: 'true' }, timers: 'long' });
 
-const PROMISE = 'no confirmed sale is lost';
+const PROMISE = 'with all confirmed sales';
 
 async function metricOf(panel: PanelClient): Promise<string | undefined> {
   const text = await panel.expectOk(panel.get<string>('/metrics'));

@@ -139,5 +139,5 @@ test('main: the secret is shown even when a poll has replaced the form before th
 test('a server that has gone one way is not offered the other one', async () => {
   statusIs(() => mainStatus());
   openPanel('/settings/cluster/set-up/join');
-  expect(await screen.findByText(/^If DC1 Primary is lost now/)).toBeTruthy();
+  expect(await screen.findByText(/^If DC1 Primary is lost/)).toBeTruthy();
 });

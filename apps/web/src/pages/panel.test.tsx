@@ -44,13 +44,13 @@ test('signing in leads back to where the person was; a wrong password says so', 
   await user.clear(screen.getByLabelText('Password'));
   await user.type(screen.getByLabelText('Password'), 'right');
   await user.click(screen.getByRole('button', { name: 'Sign in' }));
-  expect(await screen.findByText(/^If DC1 Primary is lost now/)).toBeTruthy();
+  expect(await screen.findByText(/^If DC1 Primary is lost/)).toBeTruthy();
 });
 
 test('a page whose access token has ended goes on without asking who is there', async () => {
   statusIs(() => mainStatus({ poll_after_ms: 500 }));
   openPanel('/settings/cluster');
-  await screen.findByText(/^If DC1 Primary is lost now/);
+  await screen.findByText(/^If DC1 Primary is lost/);
   let isFresh = false;
   let refreshes = 0;
   let shownSince = 0;
@@ -83,7 +83,7 @@ test('signing out forgets what was shown and asks to sign in', async () => {
     }),
   );
   const user = openPanel('/settings/cluster');
-  await screen.findByText(/^If DC1 Primary is lost now/);
+  await screen.findByText(/^If DC1 Primary is lost/);
   await user.click(screen.getByRole('button', { name: 'Sign out' }));
   await screen.findByRole('button', { name: 'Sign in' });
   await waitFor(() => {

@@ -130,7 +130,7 @@ test('a viewer sees the cluster, and can start nothing there', async () => {
   statusIs(() => mainStatus());
   server.use(signedInAs('viewer'));
   openPanel('/settings/cluster');
-  await screen.findByText(/^If DC1 Primary is lost now/);
+  await screen.findByText(/^If DC1 Primary is lost/);
   const promote = screen.getByRole<HTMLButtonElement>('button', { name: 'Promote to Main', description: VIEWER });
   expect(promote.disabled).toBe(true);
 });

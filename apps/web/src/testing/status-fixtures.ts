@@ -45,7 +45,7 @@ export function verdict(changes: Partial<Verdict> = {}): Verdict {
     since: agoIso(34 * 86_400_000),
     params: {},
     also: [],
-    sentence: 'If DC1 Primary is lost now, DC2 Secondary takes over in about 2 min, and no confirmed sale is lost.',
+    sentence: 'If DC1 Primary is lost, DC2 Secondary takes over in about 2 min with all confirmed sales.',
     consequence: 'Automatic failover is armed. DC2 Secondary has all that DC1 Primary wrote.',
     act: { code: 'promote' },
     ...changes,

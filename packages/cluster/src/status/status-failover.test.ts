@@ -15,7 +15,7 @@ test.each([
   const { context, membership } = seenByMain();
   context.memory.copyWaits.state = state;
   const { verdict, answers, conditions } = readHealth(context);
-  expect(verdict.sentence.endsWith(', and no confirmed sale is lost.')).toBe(isSafe);
+  expect(verdict.sentence.endsWith(' with all confirmed sales.')).toBe(isSafe);
   expect(answers[0]?.answer).toBe(isSafe ? 'Yes, but no confirmed sale' : 'Yes, the newest writes');
   expect(readDurability(context, membership).confirmed_writes_safe).toBe(isSafe);
   // Going on alone is no condition, so it sends no alert.

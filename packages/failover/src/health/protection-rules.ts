@@ -76,7 +76,7 @@ function sayWhoTakesOver(code: Outlook, params: Protection): Sentence {
     );
   }
   if (params.sales_safe === 1) {
-    return say('If {main} is lost now, {other} takes over in about {after_ms}, and no confirmed sale is lost.', params);
+    return say('If {main} is lost, {other} takes over in about {after_ms} with all confirmed sales.', params);
   }
   return say(
     params.never_two === 1

@@ -141,6 +141,6 @@ test('a lag spares confirmed sales only while replies wait', () => {
 test('the promise about sales moves that of the arbiter from the headline to the consequence', () => {
   const verdict = evaluate(mainFacts({ areSalesSafe: true, arbiter: { state: 'ok', guardAlive: true, beside: null } }));
   expect(verdict.code).toBe('protected_arbiter');
-  expect(verdict.sentence).toMatch(/, and no confirmed sale is lost\.$/);
+  expect(verdict.sentence).toMatch(/ with all confirmed sales\.$/);
   expect(verdict.consequence).toContain('The arbiter gives the right to write to one server at a time.');
 });

@@ -11,7 +11,7 @@ interface Promised {
 
 export const PROMISED: readonly Promised[] = [
   { said: /takes over in about ([\d.]+ \w+(?: \d+ s)?)/, question: 'without_writes', answer: 'About $1' },
-  { said: /lost now, ([\w ]+) takes over in about/, question: 'who_decides', answer: '$1, by itself' },
+  { said: /lost(?: now)?, ([\w ]+) takes over in about/, question: 'who_decides', answer: '$1, by itself' },
   { said: /(?:\.|, and) ([\w ]+) takes over by itself at/, question: 'who_decides', answer: '$1, by itself' },
   {
     said: /nobody takes over by itself|does not take over|[Nn]obody can take over/,
@@ -21,7 +21,7 @@ export const PROMISED: readonly Promised[] = [
   { said: /writes stop until somebody|you decide\./, question: 'who_decides', answer: 'You' },
   { said: /(?<!Perhaps )[Nn]obody can save(?!\. Bring)/, question: 'without_writes', answer: 'Nobody can write now' },
   { said: /nothing that was saved is lost/, question: 'data_lost', answer: 'No' },
-  { said: /no confirmed sale is lost/, question: 'data_lost', answer: 'Yes, but no confirmed sale' },
+  { said: /with all confirmed sales/, question: 'data_lost', answer: 'Yes, but no confirmed sale' },
   { said: /No confirmed sale is among them/, question: 'data_lost', answer: 'Yes, up to' },
   { said: /newest ones may be lost/, question: 'data_lost', answer: 'Yes' },
   { said: /up to ([\d.]+ \w+) of writes are lost/, question: 'data_lost', answer: 'Yes, up to $1 of writes' },

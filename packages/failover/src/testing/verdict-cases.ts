@@ -328,7 +328,7 @@ const OF_OUTLOOK: Readonly<Record<string, Case>> = {
     facts: mainFacts({ areSalesSafe: true }),
     level: 'protected',
     act: 'promote',
-    says: /^If Beirut DC1 is lost now, Tripoli DC2 takes over in about 2 min 30 s, and no confirmed sale is lost\. Automatic failover is armed\.$/,
+    says: /^If Beirut DC1 is lost, Tripoli DC2 takes over in about 2 min 30 s with all confirmed sales\. Automatic failover is armed\.$/,
   },
   protected_sync: {
     facts: secondaryFacts({ durability: 'sync' }),
