@@ -89,7 +89,9 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
     );
   }
   if (copied != null) {
-    if (copied !== waits.progress?.lsn) waits.progress = { lsn: copied, atMs: askedMs };
+    // The position falls when the best secondary leaves. That is no progress.
+    const { progress } = waits;
+    waits.progress = { lsn: copied, atMs: progress === null || copied > progress.lsn ? askedMs : progress.atMs };
     const confirmed = asking.filter(({ lsn }) => lsn !== null && lsn <= copied);
     settle(waits, confirmed, true);
   }
