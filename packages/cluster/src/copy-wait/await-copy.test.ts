@@ -151,6 +151,15 @@ test('safety.md#alone: a secondary that makes progress is waited for, but at mos
   expect(reply).toEqual(savedAfter(20_000));
 });
 
+test('safety.md#alone: it is no progress when the better of two stalled secondaries leaves', async () => {
+  await using main = await aMain();
+  main.wal.flushed.set(3, 900n);
+  const { done } = main.write();
+  await main.clock.runFor(4_000);
+  main.wal.flushed.delete(2);
+  expect(await done).toEqual(savedAfter(5_000));
+});
+
 test('safety.md#alone: replies wait again once the secondary has caught up, also under constant writes', async () => {
   await using main = await aMain();
   await main.write().done;
