@@ -66,7 +66,7 @@ export function isWorking({ time }: World, { machine, panel, isDiskFull, diskHan
   return !isDiskFull && time.nowMs >= diskHangsUntilMs;
 }
 
-function hasValidLease({ etcd, network }: World, { id }: Server, reign: Membership): boolean {
+export function hasValidLease({ etcd, network }: World, { id }: Server, reign: Membership): boolean {
   return etcd.isUp && etcd.view.main?.nodeId === reign.node_id && network.isSteady(id, ARBITER);
 }
 

@@ -9,6 +9,7 @@ import { MUTANTS_OF_REBOOTS } from './mutants-of-reboots.ts';
 import { MUTANTS_OF_NEWS } from './mutants-of-news.ts';
 import { MUTANTS_OF_REDIS } from './mutants-of-redis.ts';
 import { MUTANTS_OF_ROOM } from './mutants-of-room.ts';
+import { MUTANTS_OF_SALES } from './mutants-of-sales.ts';
 import { MUTANTS_OF_UPKEEP } from './mutants-of-upkeep.ts';
 import { MUTANTS_OF_ARBITER } from './mutants-of-arbiter.ts';
 import { MUTANTS_OF_CANDIDATES } from './mutants-of-candidates.ts';
@@ -22,6 +23,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_LIFECYCLE,
   ...MUTANTS_OF_UPKEEP,
   ...MUTANTS_OF_ROOM,
+  ...MUTANTS_OF_SALES,
   ...MUTANTS_OF_LOST_ROWS,
   ...MUTANTS_OF_GOING_BACK,
   hand_out_waits: {

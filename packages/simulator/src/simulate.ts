@@ -172,6 +172,7 @@ function makePeace(world: World, broken: readonly number[]): void {
       isDiskFull: false,
       trap: null,
       callTrap: null,
+      saleTrap: null,
     });
     boot(world, server);
     wake(world, server);

@@ -41,7 +41,8 @@ export function configOf({
   hasArbiter,
   isolation,
   settings,
-}: Pick<Example, 'nodes' | 'hasArbiter' | 'isolation' | 'settings'>): WorldConfig {
+  sellsEveryMs,
+}: Pick<Example, 'nodes' | 'hasArbiter' | 'isolation' | 'settings' | 'sellsEveryMs'>): WorldConfig {
   const own = {
     probe_interval_ms: 5_000,
     heartbeat_interval_ms: 5_000,
@@ -52,6 +53,7 @@ export function configOf({
     nodes,
     hasArbiter,
     isolation,
+    sellsEveryMs,
     leaseTtlMs: 10_000,
     canStart: false,
     isSupervised: false,
@@ -64,12 +66,14 @@ export function configOf({
   };
 }
 
-export function sayConfig({ nodes, hasArbiter, leaseTtlMs, settings, isSupervised, isolation }: WorldConfig): string {
+export function sayConfig(config: WorldConfig): string {
+  const { nodes, hasArbiter, leaseTtlMs, settings, isSupervised, isolation, sellsEveryMs } = config;
   const parts = [
     `${String(nodes)} servers, Beirut is main`,
     hasArbiter ? `an arbiter, lease ${String(leaseTtlMs / 1_000)} s` : 'no arbiter',
     ...(isSupervised ? ['PostgreSQL is supervised'] : []),
     ...(isolation === undefined ? [] : [isolation.hasOtherPath ? 'witnesses and another path' : 'witnesses']),
+    ...(sellsEveryMs === undefined ? [] : ['clerks sell']),
     `durability ${settings.durability}`,
     `max_failover_lag_bytes ${String(settings.max_failover_lag_bytes)}`,
   ];

@@ -2,6 +2,7 @@
 import type { ArbiterPort, ArbiterView, LeaseResult, LeaseView } from '@proxpanel/cluster/ports/arbiter-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { checkEndOfSync } from '../check-durability.ts';
+import { noteRenewal } from '../sales/sale.ts';
 import { ARBITER } from '../world/network.ts';
 import type { Server, World } from '../world/world.ts';
 import type { PanelProcess } from './panel-process.ts';
@@ -34,10 +35,11 @@ export function createArbiterPort(world: World, server: Server, process: PanelPr
     count += 1;
     const leaseId = `${String(count)} of server ${String(id)} at ${String(world.time.nowMs)}`;
     unsettled.add(leaseId);
-    const startedMs = machine.bootMs();
+    const [startedMs, askedMs] = [machine.bootMs(), world.time.nowMs];
     const lease = await ask(() => take(leaseId));
     unsettled.delete(leaseId);
     if (typeof lease === 'string') return { taken: false, sentence: lease };
+    noteRenewal(process, askedMs);
     return { taken: true, leaseId, term: lease.term, startedMs, ttlMs: lease.grantedTtlMs };
   };
   const write = <Key extends 'memberNodeIds' | 'end'>(
@@ -60,9 +62,10 @@ export function createArbiterPort(world: World, server: Server, process: PanelPr
         return lease;
       }),
     async renewLease(clusterId, leaseId) {
-      const startedMs = machine.bootMs();
+      const [startedMs, askedMs] = [machine.bootMs(), world.time.nowMs];
       const lease = await ask(() => etcd.keysOf(clusterId).renewLease(leaseId));
       if (lease === null) return { renewed: false, sentence: 'The lease has ended.' };
+      noteRenewal(process, askedMs);
       return { renewed: true, startedMs, ttlMs: lease.grantedTtlMs };
     },
     replaceLease: (clusterId, leaseId, ttlMs) =>

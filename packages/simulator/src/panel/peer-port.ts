@@ -1,12 +1,14 @@
 /** Calls between the panels of the simulated world. The real operations send them and answer them. */
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import { memberAnswers, type AnsweredName } from '@proxpanel/cluster/member-api/answer-member';
+import type { PromiseAnswer } from '@proxpanel/cluster/lease/promises';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { PeerAuthPort, PeerCallOptions, PeerPort, PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { notePromise } from '../sales/sale.ts';
 import type { Network } from '../world/network.ts';
 import { isUnreachable, otherAddressOf, sourceAddressOf } from '../world/surroundings.ts';
 import type { Panel, Sent, Server, World } from '../world/world.ts';
@@ -49,7 +51,7 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
   };
   return {
     async call(name, target, body, options) {
-      const askedMs = server.machine.bootMs();
+      const [askedMs, askedWorldMs] = [server.machine.bootMs(), world.time.nowMs];
       const asked = name as AnsweredName;
       const said = await send(asked, target, body, options).catch((error: unknown) => {
         const isOtherSecret = error instanceof Fault && error.code === 'SECRET_MISMATCH';
@@ -59,6 +61,8 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
       // Two of three calls are probes, and their schema changes nothing. So it checks only the first reply: this saves time.
       const reply = name === 'peerStatus' && isProbeChecked ? said : endpoints[name].reply.parse(said);
       isProbeChecked ||= name === 'peerStatus';
+      if (name === 'promise' && (reply as PromiseAnswer).promised)
+        notePromise(process, routeTo(world, target.apiUrl).receiver?.id ?? 0, askedWorldMs);
       return { body: reply as never, roundTripMs: server.machine.bootMs() - askedMs };
     },
     candidateUrls: (address) => [`http://${address}`],

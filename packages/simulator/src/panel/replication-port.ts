@@ -1,10 +1,16 @@
 /** What the panel does to the simulated PostgreSQL beside it. */
 import type { ClockPort } from '@proxpanel/cluster/ports/ports';
-import type { ShutdownChecks, ReplicationPort, WalPositions } from '@proxpanel/cluster/ports/postgres-ports';
+import type {
+  FlushPositions,
+  ShutdownChecks,
+  ReplicationPort,
+  WalPositions,
+} from '@proxpanel/cluster/ports/postgres-ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { formatLsn } from '@proxpanel/failover/replication/lsn';
 import { checkCheckpoint, checkFenceForRoom } from '../check-room.ts';
 import { NOBODY, type Postgres } from '../postgres/postgres.ts';
+import { openSenders } from '../postgres/senders.ts';
 import { reachPostgres } from '../postgres/traffic.ts';
 import { forksOf } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
@@ -50,12 +56,7 @@ export function createReplicationPort(
       const askedMs = machine.bootMs();
       return ask(() => positionsOf(server, { askedMs, timeoutMs: walTimeoutMs(world.config), world }));
     },
-    flushPositions: () =>
-      ask(() => {
-        const asked = { askedMs: machine.bootMs(), timeoutMs: walTimeoutMs(world.config), world };
-        const { currentLsn, senders } = positionsOf(server, asked);
-        return currentLsn === null ? null : { flushLsn: currentLsn, senders };
-      }),
+    flushPositions: () => ask(() => flushPositionsOf(world, server)),
     createSlot: (name) => ask(() => void postgres.slots.add(name)),
     dropSlot: (name) => ask(() => void postgres.slots.delete(name)),
     setStandbySource: (source) => configure(() => void (postgres.source = source)),
@@ -300,6 +301,16 @@ function positionsOf({ postgres, machine }: Server, { askedMs, timeoutMs, world 
     walSegmentBytes: SEGMENT_BYTES,
     slotLimitBytes: null,
   };
+}
+
+function flushPositionsOf(world: World, server: Server): FlushPositions | null {
+  if (server.postgres.isInRecovery) return null;
+  const senders = openSenders(world, server).map(({ nodeId, flushLsn }) => ({
+    applicationName: `node_${String(nodeId)}`,
+    state: 'streaming',
+    flushLsn: BigInt(flushLsn),
+  }));
+  return { flushLsn: BigInt(server.postgres.end.lsn), senders };
 }
 
 function synchronousStateOf(postgres: Postgres, beyond: bigint | null) {

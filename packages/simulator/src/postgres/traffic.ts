@@ -4,9 +4,10 @@ import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership'
 import { checkClaimOfSync } from '../check-durability.ts';
 import { watchGrounds } from '../check-fence.ts';
 import { watchWalDisk } from '../check-slots.ts';
+import { checkClaimOfSafety, checkWaits } from '../sales/check-waits.ts';
 import { isUnreachable } from '../world/surroundings.ts';
 import { recordTruth } from '../truth.ts';
-import { hasRecord, recordAt, wouldStream } from './wal.ts';
+import { hasRecord, recordAt, wouldStream, type WalRecord } from './wal.ts';
 import type { Postgres, WalReceiver } from './postgres.ts';
 import { isInEndedCluster, membershipOf, nodeIdOf } from '../world/read-membership.ts';
 import { isExempt, serverOf, type Server, type World, walTimeoutMs } from '../world/world.ts';
@@ -14,19 +15,23 @@ import { isExempt, serverOf, type Server, type World, walTimeoutMs } from '../wo
 /** WAL of one write. It is large, so that the limits for missing WAL matter within seconds. */
 export const WRITE_BYTES = 1024 * 1024;
 const ROUND_MS = 50;
+const TRICKLE_MS = 2_000;
 const CLIENTS_EVERY_ROUNDS = 2;
 /** RADIUS' rows are small, so an old main stays within the limits of an automatic rejoin. */
 const SESSION_BYTES = 1_000;
 
 /** Lets clients write and WAL flow, until the end of the world. Clients ask PostgreSQL itself, not the panel. */
 export function startTraffic(world: World): void {
+  const hasClerks = world.config.sellsEveryMs !== undefined;
   let round = 0;
   const next = (): void => {
     round += 1;
+    if (hasClerks) for (const server of world.servers) checkClaimOfSafety(world, server);
     for (const server of world.servers) receive(world, server);
     for (const server of world.servers) {
       watchGrounds(world, server);
       watchWalDisk(world, server);
+      if (hasClerks) checkWaits(world, server);
       if (!takesWrites(server)) continue;
       forgetSilentStandbys(world, server);
       if (round % CLIENTS_EVERY_ROUNDS === 0 && server.endsClients?.state !== 'running')
@@ -109,6 +114,22 @@ function receive(world: World, server: Server): void {
   });
 }
 
+/** Lets one record now and then reach a standby that receives nothing else. */
+export function trickle(world: World, server: Server): void {
+  const { postgres } = server;
+  if (!server.receivesNothing) return;
+  const next = nextRecord(postgres);
+  if (next !== null) Object.assign(postgres, { end: next, tornBytes: 0 });
+  world.time.after(TRICKLE_MS, () => trickle(world, server));
+}
+
+/** Returns the first record that is on its way to this standby. */
+function nextRecord({ inFlight, end }: Postgres): WalRecord | null {
+  let next = inFlight?.end ?? end;
+  while (next.before !== null && next.before.lsn > end.lsn) next = next.before;
+  return next.before === end ? next : null;
+}
+
 /**
  * Returns whether this standby has WAL that its source had before a repair, and has lost since. No panel can keep PostgreSQL from
  * asking for more (docs/safety.md#histories), so this world lets none flow. The standby's panel still has to find that it has diverged.
@@ -119,10 +140,8 @@ function isOfFormerData(upstream: Postgres, { end, sourceOfEnd }: Postgres): boo
 
 /** Of the WAL that was on its way, half a record may have arrived. */
 function loseConnection({ config, random }: World, postgres: Postgres, receiver: WalReceiver | null = null): void {
-  const { inFlight, end } = postgres;
-  let next = inFlight?.end ?? end;
-  while (next.before !== null && next.before.lsn > end.lsn) next = next.before;
-  if (next.before === end && !config.isCalm) postgres.tornBytes = random.between(0, next.lsn - end.lsn - 1);
+  const next = nextRecord(postgres);
+  if (next !== null && !config.isCalm) postgres.tornBytes = random.between(0, next.lsn - postgres.end.lsn - 1);
   postgres.inFlight = null;
   postgres.receiver = receiver;
 }

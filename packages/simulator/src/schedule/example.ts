@@ -12,6 +12,7 @@ export interface Example {
   readonly nodes: 2 | 3;
   readonly hasArbiter: boolean;
   readonly isolation?: WorldConfig['isolation'];
+  readonly sellsEveryMs?: WorldConfig['sellsEveryMs'];
   readonly settings?: Partial<ClusterSettings>;
   readonly script: readonly PlannedFault[];
   readonly lengthMs: number;

@@ -2,6 +2,7 @@
 import { at, cut, HOUR_MS, MINUTE_MS, SECOND_MS, two, twoAlone, type Example } from './example.ts';
 import { ISOLATION } from './examples-of-isolation.ts';
 import { LIFECYCLE } from './examples-of-lifecycle.ts';
+import { SALES } from './examples-of-sales.ts';
 
 const DEATHS: readonly Example[] = [
   {
@@ -298,4 +299,5 @@ export const EXAMPLES: readonly Example[] = [
   ...ARBITER,
   ...CHANGES,
   ...LIFECYCLE,
+  ...SALES,
 ];

@@ -64,7 +64,8 @@ export type Fault =
   | { readonly kind: 'clock_jumps'; readonly node: number; readonly byMs: number }
   | { readonly kind: 'hold'; readonly node: number; readonly forMs: number }
   | { readonly kind: 'updated'; readonly node: number; readonly version: string }
-  | { readonly kind: 'receives_slowly'; readonly node: number; readonly forMs: number }
+  /** The connection lives, but brings no WAL. `trickles`: it brings one record now and then. */
+  | { readonly kind: 'receives_slowly'; readonly node: number; readonly forMs: number; readonly trickles?: true }
   /** An admin makes server `to` main. Nothing happens if there is no main at that time. */
   | { readonly kind: 'switchover'; readonly to: number }
   | { readonly kind: 'removed'; readonly node: number }
@@ -100,6 +101,8 @@ export type Fault =
       readonly then: TrapKind;
       readonly forMs: number;
     }
+  /** The fault `then` hits this server when its next sale has begun to wait. */
+  | { readonly kind: 'at_sale'; readonly node: number; readonly then: TrapKind; readonly forMs: number }
   /** Somebody runs pg_promote on this server. */
   | { readonly kind: 'promoted_by_hand'; readonly node: number }
   /** Somebody drops the replication slots of this server. */
@@ -121,6 +124,8 @@ export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' |
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;
+
+export type Trap = Extract<Fault, { readonly then: TrapKind }>;
 
 /** What may wait for a server at a certain step or call: a fault, or an admin who does something at the worst moment. */
 export type TrapKind =
@@ -203,7 +208,7 @@ export function describeFault(fault: Fault): string {
     case 'updated':
       return `${server} is updated to version ${fault.version}`;
     case 'receives_slowly':
-      return `no WAL arrives at ${server}${time}, though its connection lives`;
+      return `${fault.trickles ? 'hardly any' : 'no'} WAL arrives at ${server}${time}, though its connection lives`;
     case 'promoted_by_hand':
       return `somebody promotes the PostgreSQL of ${server} by hand`;
     case 'replay_paused':
@@ -217,6 +222,7 @@ export function describeFault(fault: Fault): string {
       return `somebody ${BY_HAND[fault.kind]} ${server}`;
     case 'trap':
     case 'at_call':
+    case 'at_sale':
       return `${server} will meet "${fault.then.replaceAll('_', ' ')}"${time} at ${placeOf(fault)}`;
     default:
       return describeAdmin(fault, server, time);
@@ -303,7 +309,8 @@ function describeIsolation(
   return `${place(fault.node)} loses its network${fault.keepsOtherPath ? ', except the other path,' : ''}`;
 }
 
-function placeOf(trap: Extract<Fault, { readonly kind: 'trap' | 'at_call' }>): string {
+function placeOf(trap: Trap): string {
+  if (trap.kind === 'at_sale') return 'its next sale';
   return trap.kind === 'trap' ? `its step ${trap.step}` : 'one of its next calls';
 }
 

@@ -37,10 +37,21 @@ export function makeSchedule(seed: number, scenario: ScenarioName | null): Sched
   }));
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
   const config = { ...schedule.config, exchangesState: random.chance(0.5) };
-  return withShutdown(
-    random,
-    withCheckpoints(random, withIsolation(random, { ...schedule, config, faults, brokenPlaces })),
-  );
+  const isolated = withIsolation(random, { ...schedule, config, faults, brokenPlaces });
+  return withClerks(random, withShutdown(random, withCheckpoints(random, isolated)));
+}
+
+/** Clerks sell only while `durability` is `async`, and sparingly, because each wait is many events. */
+function withClerks(random: Random, schedule: Schedule): Schedule {
+  const { config, faults } = schedule;
+  const isEverAsync =
+    config.settings.durability === 'async' || faults.some(({ fault }) => fault.kind === 'sync_switched');
+  if (!isEverAsync || random.chance(0.2)) return schedule;
+  const [then, forMs] = [random.pick(trapsOf(config)), random.between(50, 15_000)];
+  const fault = { kind: 'at_sale', node: random.pick([1, 1, 2]), then, forMs } as const;
+  const more = random.chance(0.2) ? [{ atMs: random.between(1_500, schedule.peaceMs - 1), fault }] : [];
+  const sellsEveryMs = random.pick([300, 1_000, 3_000]);
+  return { ...schedule, config: { sellsEveryMs, ...config }, faults: [...faults, ...more] };
 }
 
 /** Some machines shut down in order, whatever else happens. */

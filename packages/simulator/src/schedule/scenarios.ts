@@ -13,6 +13,7 @@ import { SCENARIOS_OF_PROMOTIONS } from './scenarios-of-promotions.ts';
 import { SCENARIOS_OF_REBOOTS } from './scenarios-of-reboots.ts';
 import { SCENARIOS_OF_REJOINS } from './scenarios-of-rejoins.ts';
 import { SCENARIOS_OF_ROOM } from './scenarios-of-room.ts';
+import { SCENARIOS_OF_SALES } from './scenarios-of-sales.ts';
 import { SCENARIOS_OF_UPKEEP } from './scenarios-of-upkeep.ts';
 import type { Random } from './random.ts';
 
@@ -292,6 +293,7 @@ export const SCENARIOS = {
   ...SCENARIOS_OF_UPKEEP,
   ...SCENARIOS_OF_GOING_BACK,
   ...SCENARIOS_OF_ROOM,
+  ...SCENARIOS_OF_SALES,
 } as const satisfies Readonly<Record<string, (random: Random) => Scenario>>;
 
 export type ScenarioName = keyof typeof SCENARIOS;

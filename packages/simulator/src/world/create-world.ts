@@ -16,6 +16,7 @@ import { startTraffic } from '../postgres/traffic.ts';
 import { createFirstRecord, type WalRecord } from '../postgres/wal.ts';
 import { checkPromotion } from '../check-promotion.ts';
 import { startPanel } from '../panel/start-panel.ts';
+import { startClerks } from '../sales/clerks.ts';
 import { Etcd } from './etcd.ts';
 import { createGuard } from './guard.ts';
 import { followLifecycle } from './lifecycle.ts';
@@ -63,6 +64,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     onMembership: (server, membership) => followLifecycle(world, server, membership),
     disturbedMs: 0,
     protectedRecord: null,
+    sales: [],
     restartWrites: new Set(),
     addedRows: new Set(),
     forgivenRecord: null,
@@ -85,6 +87,7 @@ export function createWorld(seed: number, config: WorldConfig, trace: Trace): Wo
     guard.beginWith(machine.bootMs() + ttlMs - leaseMarginMs(ttlMs));
   }
   startTraffic(world);
+  if (config.sellsEveryMs !== undefined) startClerks(world, config.sellsEveryMs);
   return world;
 }
 
@@ -123,6 +126,7 @@ export function createServer(
     receivesNothing: false,
     trap: null,
     callTrap: null,
+    saleTrap: null,
     isDiverged: false,
     disturbedMs: 0,
     gotSecretMs: -Infinity,
@@ -148,6 +152,7 @@ export function createServer(
     mustReleaseSinceMs: 0,
     heldNodeIds: new Set([id]),
     claimedTerms: new Map(),
+    loneSale: null,
     grounds: { reign: null, leaseSinceMs: 0, promisesSinceMs: 0 },
   };
 }

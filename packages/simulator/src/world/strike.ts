@@ -1,7 +1,8 @@
 /** Makes the planned faults of a schedule happen. `../schedule/fault.ts` lists them. */
 import { extendLeaseForRestart } from '@proxpanel/cluster/lease/planned-restart';
-import { describeFault, place, type Fault, type ServerFault } from '../schedule/fault.ts';
+import { describeFault, place, type Fault, type ServerFault, type Trap } from '../schedule/fault.ts';
 import { startPanel } from '../panel/start-panel.ts';
+import { trickle } from '../postgres/traffic.ts';
 import { act } from './act.ts';
 import { demote, hold, installUpdate, makeMain, setDurability } from './admin.ts';
 import { press } from './buttons.ts';
@@ -15,7 +16,7 @@ import { serverOf, type Server, type World } from './world.ts';
 
 /** These keep no server from hearing another one, and so give no exemption. A trap disturbs only when it strikes. */
 const HARMLESS: ReadonlySet<Fault['kind']> = new Set([
-  ...(['trap', 'at_call', 'hold', 'updated', 'clock_jumps', 'archiver_hangs', 'update_installed'] as const),
+  ...(['trap', 'at_call', 'at_sale', 'hold', 'updated', 'clock_jumps', 'archiver_hangs', 'update_installed'] as const),
   ...([
     'switchover',
     'sync_switched',
@@ -210,9 +211,11 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
     case 'receives_slowly':
       server.receivesNothing = true;
       time.after(fault.forMs, () => (server.receivesNothing = false));
+      if (fault.trickles) trickle(world, server);
       return;
     case 'trap':
     case 'at_call':
+    case 'at_sale':
       layTrap(server, fault);
       return;
     default:
@@ -220,14 +223,15 @@ function strikeServer(world: World, server: Server, fault: ServerFault): void {
   }
 }
 
-/** A trap strikes when the server has come to a step of an operation, or to a call. */
-function layTrap(server: Server, fault: Extract<ServerFault, { kind: 'trap' | 'at_call' }>): void {
+/** A trap strikes when the server has come to a step of an operation, to a call, or to a sale. */
+function layTrap(server: Server, fault: Trap): void {
   const its = trappedFault(fault);
   if (fault.kind === 'trap') server.trap = { step: fault.step, fault: its };
+  else if (fault.kind === 'at_sale') server.saleTrap = its;
   else server.callTrap = { calls: fault.calls, isSent: fault.isSent, fault: its };
 }
 
-function trappedFault({ then: kind, node, forMs }: Extract<ServerFault, { kind: 'trap' | 'at_call' }>): Fault {
+function trappedFault({ then: kind, node, forMs }: Trap): Fault {
   if (kind === 'switchover') return { kind, to: node };
   const its = { kind, node, forMs };
   return its;

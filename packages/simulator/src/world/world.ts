@@ -10,6 +10,7 @@ import type { PanelProcess } from '../panel/panel-process.ts';
 import type { Traffic } from '../postgres/panel-rows.ts';
 import type { Postgres } from '../postgres/postgres.ts';
 import type { WalRecord } from '../postgres/wal.ts';
+import type { Sale } from '../sales/sale.ts';
 import type { Etcd } from './etcd.ts';
 import type { Fault } from '../schedule/fault.ts';
 import type { Guard } from './guard.ts';
@@ -43,6 +44,8 @@ export interface WorldConfig {
   readonly checkpointMs?: number;
   /** What clients write (panel-rows.ts). Missing: business rows. */
   readonly traffic?: Traffic;
+  /** Clerks sell through the panels, on average so often (sales/clerks.ts). Missing: nobody does. */
+  readonly sellsEveryMs?: number | undefined;
   /** For examples that people read: nothing is lost or late by chance. */
   readonly isCalm: boolean;
 }
@@ -112,6 +115,8 @@ export interface Server {
   trap: { readonly step: string; readonly fault: Fault } | null;
   /** This fault comes after so many calls of the panel, before or after the last of them is sent. */
   callTrap: { calls: number; readonly isSent: boolean; readonly fault: Fault } | null;
+  /** This fault comes when the next sale has begun to wait. */
+  saleTrap: Fault | null;
   /** When something last began or ended that kept only this server from its work. */
   disturbedMs: number;
   /** When this server last got a new secret. Before that, it could not answer a caller who signs with it. */
@@ -165,6 +170,8 @@ export interface Server {
   mustReleaseSinceMs: number;
   /** The node ids of each membership that has reached this disk. */
   readonly heldNodeIds: Set<number>;
+  /** The newest sale that this server has confirmed, if no other server has it. */
+  loneSale: WalRecord | null;
   /** Since when nothing has entitled anybody to fence this main (check-fence.ts). */
   readonly grounds: { reign: Membership | null; leaseSinceMs: number; promisesSinceMs: number };
 }
@@ -225,6 +232,8 @@ export interface World {
   protectedRecord: WalRecord | null;
   /** A snapshot has taken acknowledged writes up to this one away, and no panel can know it. */
   forgivenRecord: WalRecord | null;
+  /** What clerks have sold, oldest first. */
+  readonly sales: Sale[];
   /** What main wrote during a planned restart of its panel. */
   readonly restartWrites: Set<WalRecord>;
   /** The rows that a main has ever committed from a list, as `LIST NUMBER`. */
