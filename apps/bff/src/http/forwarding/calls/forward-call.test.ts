@@ -23,6 +23,14 @@ test("main's reply is the caller's, refusals too", async () => {
   expect(await ask(async () => refused)).toMatchObject({ status: 403 });
 });
 
+test('a call whose reply may wait for a secondary gets more time', async () => {
+  const timeouts: number[] = [];
+  const main = async ({ timeoutMs }: { timeoutMs: number }) => ({ status: timeouts.push(timeoutMs) }) as ForwardReply;
+  for (const name of ['endHold', 'addAllRows'] as const)
+    await forwardCall(link, main, { ...call, name, signal: new AbortController().signal });
+  expect(timeouts).toEqual([30_000, 50_000]);
+});
+
 test('a main that is away, or does not take the session, signs nobody out here', async () => {
   const away = async () => Promise.reject(new Fault('MAIN_UNREACHABLE', 'Nobody answers.'));
   await expect(ask(away)).rejects.toMatchObject({ code: 'NOT_MAIN', message: expect.stringContaining('Nobody') });

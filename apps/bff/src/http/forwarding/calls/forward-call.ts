@@ -2,6 +2,8 @@
  * Call forwarding: a secondary passes on a call that only main can carry out (docs/api.md#where-it-runs). Unlike write
  * forwarding, it is always on, and neither waits nor retries.
  */
+import { copyWaitOf } from '@proxpanel/contracts/api/copy-wait';
+import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import type { Peer } from '@proxpanel/contracts/cluster/peer';
 import type { ForwardReply, ForwardToMain } from '@proxpanel/cluster/ports/peer-ports';
 import { Fault } from '@proxpanel/contracts/fault';
@@ -16,6 +18,8 @@ interface LinkToMain {
 }
 
 const FORWARD_TIMEOUT_MS = 30_000;
+/** Main may also wait 20 s for a secondary. */
+const WRITE_TIMEOUT_MS = FORWARD_TIMEOUT_MS + 20_000;
 const answersWithSecret: readonly string[] = ['rotateSecret', 'removeNode'];
 
 /**
@@ -57,7 +61,8 @@ export async function forwardCall(
 async function askMain(forward: ForwardToMain, main: Peer, call: ForwardedCall): Promise<ForwardReply> {
   const { method, path, sessionToken, signal } = call;
   const body = call.body === undefined ? null : JSON.stringify(call.body);
-  const request = { apiUrl: main.api_url, method, path, body, sessionToken, timeoutMs: FORWARD_TIMEOUT_MS, signal };
+  const timeoutMs = copyWaitOf(endpoints[call.name]) === 'none' ? FORWARD_TIMEOUT_MS : WRITE_TIMEOUT_MS;
+  const request = { apiUrl: main.api_url, method, path, body, sessionToken, timeoutMs, signal };
   try {
     return await forward(request);
   } catch (error) {
