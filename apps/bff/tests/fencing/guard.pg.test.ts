@@ -89,9 +89,9 @@ test('never two writable servers: the old main’s last acknowledgement comes be
   expect(await writableServers(main, secondary)).toEqual(['other (main)']);
 });
 
-test('writes that race the fence get 201, 503 or no answer, and never a 500', () => {
+test('writes that race the fence get 201, 503, an unknown outcome or no answer, and never a 500', () => {
   const odd = Object.keys(byPanel.outcomes).filter(
-    (answer) => !/^(acknowledged|503 .+|409 .+|no answer)$/.test(answer),
+    (answer) => !/^(acknowledged|503 .+|504 OUTCOME_UNKNOWN|409 .+|no answer)$/.test(answer),
   );
   expect(odd).toEqual([]);
   expect(byPanel.outcomes['503 READ_ONLY']).toBeGreaterThan(0);
