@@ -65,8 +65,8 @@ export const eventTypeSchema = z.enum([
   /** Never written to a journal, for the same reason. */
   'node_renamed',
   /** Never written to a journal. The database has these two under an older type (ports/shared/stored-event.ts of the cluster). */
-  'alone_started',
-  'alone_ended',
+  'main_went_on_alone',
+  'main_no_longer_alone',
   /** A journal has the rest under an older type, for the same reason. */
   'hook_ran',
   'damage_found',

@@ -26,7 +26,7 @@ test('both servers promise confirmed sales only while main waits, and History ha
   await secondary.postgres.kill();
   await addSubscriber(onePanel, 'on-main-alone');
   const alone = await waitForStatus(onePanel, 'the start in History', ({ events }) =>
-    events.some(({ type }) => type === 'alone_started'),
+    events.some(({ type }) => type === 'main_went_on_alone'),
   );
   expect(alone.verdict.sentence).not.toContain(PROMISE);
   expect(await metricOf(onePanel)).toBe('0');
@@ -35,9 +35,9 @@ test('both servers promise confirmed sales only while main waits, and History ha
   await secondary.postgres.start();
   await expectPromise();
   const { events } = await waitForStatus(otherPanel, 'the end in History', (status) =>
-    status.events.some(({ type }) => type === 'alone_ended'),
+    status.events.some(({ type }) => type === 'main_no_longer_alone'),
   );
-  const types = events.map(({ type }) => type).filter((type) => type.startsWith('alone_'));
-  expect(types).toEqual(['alone_ended', 'alone_started']);
-  expect(JSON.stringify([main, secondary].map(readNodeFile))).not.toMatch(/alone_(started|ended)/);
+  const types = events.map(({ type }) => type).filter((type) => type.endsWith('_alone'));
+  expect(types).toEqual(['main_no_longer_alone', 'main_went_on_alone']);
+  expect(JSON.stringify([main, secondary].map(readNodeFile))).not.toMatch(/main_(went_on|no_longer)_alone/);
 });

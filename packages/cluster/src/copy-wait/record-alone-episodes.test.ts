@@ -56,8 +56,8 @@ test('records an episode between two ticks with its true times', async () => {
   await main.tick(400);
   await main.tick(1_000);
   expect(main.history()).toEqual([
-    ['alone_started', 100],
-    ['alone_ended', 600],
+    ['main_went_on_alone', 100],
+    ['main_no_longer_alone', 600],
   ]);
   expect(main.stored[1]?.details).toMatchObject({ count: 1, duration_ms: 500 });
 });
@@ -68,7 +68,7 @@ test('records the start at once, and no end before the state is safe', async () 
   await main.tick();
   main.become('unproved');
   await main.tick(2 * CALM_MS);
-  expect(main.history()).toEqual([['alone_started', 1_000]]);
+  expect(main.history()).toEqual([['main_went_on_alone', 1_000]]);
 });
 
 test('a flapping link gives four events, and the last one says how often it flapped', async () => {
@@ -83,8 +83,8 @@ test('a flapping link gives four events, and the last one says how often it flap
   expect(main.stored).toHaveLength(3);
   await main.tick(1);
   expect(main.history().slice(2)).toEqual([
-    ['alone_started', 110_000],
-    ['alone_ended', 3_000_000],
+    ['main_went_on_alone', 110_000],
+    ['main_no_longer_alone', 3_000_000],
   ]);
   expect(main.stored[3]?.message).toContain('It happened 49 times in 48 min');
   main.become('alone');
@@ -106,8 +106,8 @@ test.each([false, true])('ends an episode once after a restart (alone again: %s)
   main.become('safe');
   await main.tick();
   expect(main.history()).toEqual([
-    ['alone_started', 1_000],
-    ['alone_ended', 2_000],
+    ['main_went_on_alone', 1_000],
+    ['main_no_longer_alone', 2_000],
   ]);
   expect(main.stored[1]?.message).toContain('before a restart or a role change');
 });
@@ -124,7 +124,7 @@ test('the next main ends an episode, also if its clock is behind', async () => {
   main.change({ main_node_id: 1, term: 3 });
   main.become('safe');
   await main.tick();
-  expect(main.history().at(-1)).toEqual(['alone_ended', 60_001]);
+  expect(main.history().at(-1)).toEqual(['main_no_longer_alone', 60_001]);
 });
 
 test.each<[Partial<Membership>, string]>([
@@ -149,7 +149,7 @@ test('keeps the events until the database takes them', async () => {
   main.world.isFailing = false;
   await main.tick(5_000);
   expect(main.history()).toEqual([
-    ['alone_started', 1_000],
-    ['alone_ended', 2_000],
+    ['main_went_on_alone', 1_000],
+    ['main_no_longer_alone', 2_000],
   ]);
 });

@@ -50,8 +50,8 @@ async function inheritOpenEpisode({
     const [event] = (await rows.listEvents({ type, limit: 1 })).events;
     return event === undefined ? -Infinity : Date.parse(event.at);
   };
-  const startedAtMs = await newestAtMs('alone_started');
-  if (startedAtMs === -Infinity || startedAtMs < (await newestAtMs('alone_ended'))) return;
+  const startedAtMs = await newestAtMs('main_went_on_alone');
+  if (startedAtMs === -Infinity || startedAtMs < (await newestAtMs('main_no_longer_alone'))) return;
   const isOwn = waits.episode?.recordedAtMs != null || aloneHistory.unsaved.length > 0;
   if (isOwn) return;
   const endedMs = waits.state === 'safe' ? waits.changedMs : null;
@@ -64,7 +64,7 @@ function queueStart(context: CopyWaitContext, membership: Membership | null): vo
   if (episode?.recordedAtMs !== null) return;
   episode.recordedAtMs = wallMsOf(context, episode.startedMs);
   queue(context, episode.recordedAtMs, {
-    type: 'alone_started',
+    type: 'main_went_on_alone',
     severity: 'warning',
     nodeId: membership?.node_id ?? null,
     message: say('Main went on alone: it confirms sales that no secondary has yet.'),
@@ -89,7 +89,7 @@ function queueEnd(context: CopyWaitContext, membership: Membership | null): void
       : say('Main no longer goes on alone: a secondary has caught up.');
   // The start may have another server's time. An end before it would leave the episode open.
   queue(context, Math.max(wallMsOf(context, endedMs), episode.recordedAtMs + 1), {
-    type: 'alone_ended',
+    type: 'main_no_longer_alone',
     nodeId: membership?.node_id ?? null,
     message: inTurn(outcome, sayExtent(episode, durationMs)),
     details: episode.isInherited ? {} : { count: episode.count, duration_ms: durationMs },

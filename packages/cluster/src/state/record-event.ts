@@ -27,8 +27,8 @@ export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   'backup_done',
   'nightly_backup',
   'node_renamed',
-  'alone_started',
-  'alone_ended',
+  'main_went_on_alone',
+  'main_no_longer_alone',
 ]);
 
 export interface EventInput {

@@ -48,7 +48,7 @@ afterAll(async () => {
 test.each([
   {},
   { type: 'node_left' },
-  { type: 'alone_started' },
+  { type: 'main_went_on_alone' },
   { type: 'durability_degraded' },
   { group: 'change_of_main' },
   { group: 'trouble', severity: 'critical' },
@@ -72,7 +72,7 @@ test.each([
 });
 
 test('stores the events about going on alone under types that older members know', async () => {
-  const written = events.filter(({ type }) => type.startsWith('alone_'));
+  const written = events.filter(({ type }) => type.endsWith('_alone'));
   const ids = written.map(({ id }) => id);
   const stored = await server.query('SELECT type FROM cluster_events WHERE id = ANY ($1) ORDER BY at', [ids]);
   expect(stored).toEqual([{ type: 'durability_degraded' }, { type: 'durability_restored' }]);

@@ -7,8 +7,8 @@ import type { EventType } from '@proxpanel/contracts/roles';
 
 /** Key: the true type, which the row has in `details.stored_for`. */
 const STORED_TYPES: ReadonlyMap<EventType, EventType> = new Map([
-  ['alone_started', 'durability_degraded'],
-  ['alone_ended', 'durability_restored'],
+  ['main_went_on_alone', 'durability_degraded'],
+  ['main_no_longer_alone', 'durability_restored'],
 ]);
 
 export function toStoredEvent(event: ClusterEvent): ClusterEvent {

@@ -9,7 +9,7 @@ const steps: ReadonlySet<EventType> = new Set<EventType>([
   'failover_acknowledged',
   'checklist_changed',
   'node_online',
-  'alone_ended',
+  'main_no_longer_alone',
 ]);
 
 /** Returns the events that matter to somebody who looks for a minute. */
