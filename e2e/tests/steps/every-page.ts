@@ -33,7 +33,7 @@ function placeOf(path: Path): Place {
 
 /** The ends of the addresses of dialogs (apps/web/src/stores/cluster-address.ts). */
 const dialogEnd =
-  /\/cluster.*\/(?:switch|rehearse|hold|only-main|shut-writes|allow-async|witnesses|settings|rejoin|clone-again|leave|secret|disband|remove\/\d+|rename|leave-out)(?:\?.*)?$/;
+  /\/cluster.*\/(?:switch|rehearse|hold|only-main|shut-writes|allow-async|sell-anyway|witnesses|settings|rejoin|clone-again|leave|secret|disband|remove\/\d+|rename|leave-out)(?:\?.*)?$/;
 
 /** The addresses to open on this server. The first server, subscriber and so on have the id 1. */
 export function addressesOn(place: Place): readonly string[] {

@@ -1,6 +1,6 @@
 /**
  * Lets a command that writes to the database wait for a secondary (docs/safety.md#confirmed-writes). The running panel knows
- * more: its lease, a switchover, and that it is alone already. But it may be stopped or hang, so the command also looks itself.
+ * more: its lease, a switchover, and whether it is cut off. So the command looks itself only if the panel is stopped or hangs.
  */
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { localApiUrl } from '@proxpanel/adapters/environment/own-server';
@@ -12,15 +12,22 @@ import { needsCopy } from '@proxpanel/cluster/copy-wait/copied-lsn';
 import { waitForCopy, type Surroundings } from '@proxpanel/cluster/copy-wait/wait-for-copy';
 import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
-import { configuredRole } from '@proxpanel/cluster/state/membership';
+import { configuredRole, otherPeers } from '@proxpanel/cluster/state/membership';
 import { BRIEF_WAIT_MS, outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
-import { Fault } from '@proxpanel/contracts/fault';
+import { cutOffFault } from '@proxpanel/contracts/api/writes';
+import { Fault, nullOnFault } from '@proxpanel/contracts/fault';
 import type { AwaitCopy } from '@proxpanel/panel/import-ports';
 import { actorOfHost } from './cli-environment.ts';
 import { clock } from './clock.ts';
 import { createPanelApi } from './panel-api.ts';
 
+/** While the panel's wait lasts, it is asked this often whether it still runs. */
+const PANEL_CHECK_MS = 1_000;
+const ANSWER_LIMIT_MS = 3_000;
+
 export interface CommandsCopyWait {
+  /** Call it before the write. Fault: READ_ONLY for a sale on a main that is cut off. */
+  requireSelling(): Promise<void>;
   readonly awaitCopy: AwaitCopy;
   /** Call it before you say that a write is saved. Fault: OUTCOME_UNKNOWN. */
   requireCopy(): Promise<void>;
@@ -29,7 +36,12 @@ export interface CommandsCopyWait {
   close(): Promise<void>;
 }
 
-export function openCopyWait(environment: Environment, nodeFile: NodeFilePort, pool: DatabasePool): CommandsCopyWait {
+export function openCopyWait(
+  environment: Environment,
+  nodeFile: NodeFilePort,
+  pool: DatabasePool,
+  isSale: boolean,
+): CommandsCopyWait {
   const { membership } = nodeFile.get();
   const ending = new AbortController();
   const waits = createCopyWaits();
@@ -44,17 +56,34 @@ export function openCopyWait(environment: Environment, nodeFile: NodeFilePort, p
     withdraw: () => undefined,
   };
   // A server that has joined and waits for its clone writes only to its own database.
-  const http = configuredRole(membership) === 'main' && needsCopy(membership) ? createPeerHttp(clock) : null;
+  const http =
+    membership !== null && configuredRole(membership) === 'main' && otherPeers(membership).length > 0
+      ? createPeerHttp(clock)
+      : null;
+  const { stateDir } = environment;
+  const api = http && createPanelApi({ http, baseUrl: localApiUrl(environment), stateDir, actor: actorOfHost() });
+  let isPanelSilent = false;
   const awaitCopy: AwaitCopy = async (slackBytes) => {
-    if (http === null) return true;
-    const { stateDir } = environment;
-    const api = createPanelApi({ http, baseUrl: localApiUrl(environment), stateDir, actor: actorOfHost() });
-    const byPanel = api.call('awaitCopy', { body: { slack_bytes: slackBytes } }).then(() => true, nullOnFault);
+    if (api === null || !needsCopy(membership)) return true;
+    const byPanel = api.call('awaitCopy', { body: { slack_bytes: slackBytes, is_sale: isSale } }).then(
+      () => true,
+      (error: unknown) => (error instanceof Fault && error.code === 'OUTCOME_UNKNOWN' ? false : nullOnFault(error)),
+    );
+    while (!isPanelSilent && !ending.signal.aborted) {
+      const answer = await Promise.race([byPanel, clock.sleep(PANEL_CHECK_MS, ending.signal)]);
+      if (typeof answer === 'boolean') return answer;
+      isPanelSilent =
+        answer === null || (await api.call('health', { timeoutMs: ANSWER_LIMIT_MS }).catch(nullOnFault)) === null;
+    }
     const byItself = waitForCopy(waits, surroundings, slackBytes);
-    const first = await Promise.race([byPanel, byItself]);
-    return first === true || (await (first === null ? byItself : byPanel)) === true;
+    return (await Promise.race([byPanel, byItself])) ?? byItself;
   };
   return {
+    async requireSelling() {
+      if (api === null || !isSale) return;
+      const status = await api.call('clusterStatus', { timeoutMs: ANSWER_LIMIT_MS }).catch(nullOnFault);
+      if (status?.writes.is_cut_off === true) throw cutOffFault();
+    },
     awaitCopy,
     async requireCopy() {
       if (!(await awaitCopy(0))) throw outcomeUnknown();
@@ -65,9 +94,4 @@ export function openCopyWait(environment: Environment, nodeFile: NodeFilePort, p
       await http?.close();
     },
   };
-}
-
-function nullOnFault(error: unknown): null {
-  if (error instanceof Fault) return null;
-  throw error;
 }

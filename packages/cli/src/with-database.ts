@@ -19,14 +19,16 @@ export interface DatabaseWork {
    * so a secondary can do it too.
    */
   readonly readOnlySentence: string | null;
+  /** A main that is cut off does this work too (docs/safety.md#cut-off). */
+  readonly isNoSale?: boolean;
 }
 
 /**
- * Prepares the database, then runs `work`. Faults: READ_ONLY on a secondary, STARTING, DATABASE_DOWN, HOST_FAULT if the panel
+ * Prepares the database, then runs `work`. Faults: READ_ONLY on a secondary or a main that is cut off, STARTING, DATABASE_DOWN, HOST_FAULT if the panel
  * was never started here, and the faults of `work`.
  */
 export async function withDatabase<Result>(
-  { environment, program, readOnlySentence }: DatabaseWork,
+  { environment, program, readOnlySentence, isNoSale }: DatabaseWork,
   work: (connections: Connections, copyWait: CommandsCopyWait) => Promise<Result>,
 ): Promise<Result> {
   const { databaseUrl, panelDatabaseUrl, stateDir } = environment;
@@ -39,12 +41,14 @@ export async function withDatabase<Result>(
     throw new Fault('STARTING', 'The panel has not prepared its database yet; try again in a moment.');
   }
   const connections = createConnections({ databaseUrl, panelDatabaseUrl, nodeFile, clock, log });
-  const copyWait = openCopyWait(environment, nodeFile, connections.cluster);
+  const isSale = readOnlySentence !== null && isNoSale !== true;
+  const copyWait = openCopyWait(environment, nodeFile, connections.cluster, isSale);
   try {
     const outcome = await prepareDatabase({ connections, nodeFile, log, radius: null });
     if (outcome === 'in_recovery' && readOnlySentence !== null) {
       throw new Fault('READ_ONLY', readOnlySentence);
     }
+    await copyWait.requireSelling();
     return await work(connections, copyWait);
   } finally {
     await copyWait.close();

@@ -159,6 +159,12 @@ export function sentenceOf(error: unknown): Sentence {
   return { sentence: messageOf(error), said: error instanceof SpokenError ? error.said : undefined };
 }
 
+/** For `catch`: an expected failure gives null. */
+export function nullOnFault(error: unknown): null {
+  if (error instanceof Fault) return null;
+  throw error;
+}
+
 const LOST_REPLY_CODES: readonly ErrorCode[] = ['MAIN_UNREACHABLE', 'MAIN_UNRESOLVABLE', 'MAIN_TIMEOUT', 'BAD_REPLY'];
 
 /** Returns true if no usable reply arrived. Nobody knows then whether the other server has carried out the request. */

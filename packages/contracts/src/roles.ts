@@ -67,6 +67,8 @@ export const eventTypeSchema = z.enum([
   /** Never written to a journal. The database has these two under an older type (ports/shared/stored-event.ts of the cluster). */
   'main_went_on_alone',
   'main_no_longer_alone',
+  'sales_stopped',
+  'sales_resumed',
   /** A journal has the rest under an older type, for the same reason. */
   'hook_ran',
   'damage_found',

@@ -44,7 +44,9 @@ import { createPostgresControl } from '@proxpanel/adapters/host/postgres/postgre
 import { createUploadFiles } from '@proxpanel/adapters/host/upload-files';
 import { createRelay } from '../http/forwarding/writes/relay.ts';
 import { createApp, type App } from '../http/app.ts';
-import { awaitCopy } from '@proxpanel/cluster/copy-wait/await-copy';
+import { awaitCopy, awaitCopyUnlessCutOff } from '@proxpanel/cluster/copy-wait/await-copy';
+import { isCutOff } from '@proxpanel/cluster/copy-wait/cut-off-facts';
+import { WRITES_WHILE_CUT_OFF } from '@proxpanel/contracts/api/writes';
 import { shutGateUntilAsked } from '@proxpanel/cluster/loops/cluster-loops';
 import { createLoops, type ServerParts } from '@proxpanel/cluster/loops/loop';
 import { LOOPS } from '@proxpanel/cluster/loops/loop-table';
@@ -279,7 +281,7 @@ function createRoutes(
     copyWait: {
       clock: cluster.clock,
       takesWrites: () => cluster.roles.view().writesAllowed && cluster.database.view().state === 'writable',
-      awaitCopy: () => awaitCopy(cluster),
+      awaitCopy: ({ isSale }) => (isSale ? awaitCopy(cluster) : awaitCopyUnlessCutOff(cluster)),
     },
     peerAuth: withCallerChecks(outside.peerAuth, cluster),
     isSecondary: () => cluster.roles.view().configured === 'secondary',
@@ -290,7 +292,7 @@ function createRoutes(
     logHasSpace: createLogSpaceCheck(),
     writes: () => {
       const view = cluster.roles.view();
-      return { allowed: view.writesAllowed, mainApiUrl: view.mainApiUrl };
+      return { allowed: view.writesAllowed, isCutOff: isCutOff(cluster), mainApiUrl: view.mainApiUrl };
     },
     roleView,
   });
@@ -357,6 +359,7 @@ function connectTasks(
 function panelsView(cluster: ClusterContext, relaysWrites: () => boolean): ClusterFactsForPanel {
   return {
     writes() {
+      if (isCutOff(cluster)) return { ...WRITES_WHILE_CUT_OFF, main_url: null };
       const { writesAllowed, sentence, said, mainApiUrl } = cluster.roles.view();
       if (!writesAllowed && relaysWrites())
         return { allowed: true, ...say('Writes are accepted.'), main_url: mainApiUrl };

@@ -11,7 +11,7 @@ import { isLinkEncrypted } from '@proxpanel/cluster/ports/forwarding-ports';
 import { isAttached, mainPeer } from '@proxpanel/cluster/state/membership';
 import type { RoleView } from '@proxpanel/cluster/state/role-state';
 import { errorFields } from '@proxpanel/contracts/defect';
-import { Fault } from '@proxpanel/contracts/fault';
+import { nullOnFault } from '@proxpanel/contracts/fault';
 import { forwardCall, type Forward } from '../http/forwarding/calls/forward-call.ts';
 import type { RelayDeps } from '../http/forwarding/writes/relay.ts';
 import { MAX_WAIT_MS } from '../http/forwarding/writes/wait-queue.ts';
@@ -70,9 +70,4 @@ function watchSwitching({ roles, clock }: ClusterContext): () => boolean {
     last = view;
   });
   return () => isShut(last) || clock.steadyMs() < untilMs;
-}
-
-function nullOnFault(error: unknown): null {
-  if (error instanceof Fault) return null;
-  throw error;
 }

@@ -3,6 +3,7 @@ import { ZodError } from 'zod';
 import { isDefect } from '@proxpanel/contracts/defect';
 import { Fault, sentenceOf, type ErrorCode, type ErrorReply } from '@proxpanel/contracts/fault';
 import { faultOfZodError } from '@proxpanel/contracts/api/parse-input';
+import { isCutOffRefusal } from '@proxpanel/contracts/api/writes';
 
 /**
  * The sentence for a refused write (docs/api.md#read-only-servers). It is the same whether the guard, PostgreSQL or Redis
@@ -47,7 +48,7 @@ export function toErrorAnswer(error: unknown, context: ErrorContext): ErrorAnswe
   return {
     status: fault.status,
     reply: {
-      error: readOnly ? READ_ONLY_SENTENCE : fault.message,
+      error: readOnly && !isCutOffRefusal(reasons) ? READ_ONLY_SENTENCE : fault.message,
       code: fault.code,
       field,
       nonce,

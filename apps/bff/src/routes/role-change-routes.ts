@@ -1,6 +1,7 @@
 /** Routes with which an admin changes who is main, or who may be (docs/api.md, docs/safety.md). */
 import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
-import { awaitCopy } from '@proxpanel/cluster/copy-wait/await-copy';
+import { awaitCopy, awaitCopyUnlessCutOff } from '@proxpanel/cluster/copy-wait/await-copy';
+import { sellAnyway } from '@proxpanel/cluster/copy-wait/watch-cut-off';
 import { confirmMainOff } from '@proxpanel/cluster/promotion/confirm-main-off';
 import { allowAsync } from '@proxpanel/cluster/replication/allow-async';
 import { claimMain } from '@proxpanel/cluster/promotion/claim-main';
@@ -38,7 +39,12 @@ export function registerRoleChangeRoutes(register: Register, context: ClusterCon
     return ok;
   });
   register('awaitCopy', async ({ body }) => {
-    if (!(await awaitCopy(context, body.slack_bytes))) throw outcomeUnknown();
+    const isCopied = body.is_sale ? awaitCopy(context, body.slack_bytes) : awaitCopyUnlessCutOff(context);
+    if (!(await isCopied)) throw outcomeUnknown();
+    return ok;
+  });
+  register('sellAnyway', async ({ user }) => {
+    await status.after(() => Promise.resolve(sellAnyway(context, user.username)));
     return ok;
   });
   register('allowAsync', async ({ body, user }) => {

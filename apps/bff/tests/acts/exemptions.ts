@@ -27,6 +27,7 @@ export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
       'endHold',
       'allowAsync',
       'awaitCopy',
+      'sellAnyway',
       'rehearse',
       'changePlacement',
       'renameNode',
@@ -68,7 +69,7 @@ export const EXEMPT_LOOPS: ByReason<string> = {
     evaluate, address, assert, follow, health-facts, missing rows, verdict, figures, journal, parity, database files, uploads, checklist,
     receiver, witnesses, other paths, database since, decide, urgent probe, silent main, durability, arbiter, arbiter watch, guard,
     notification targets, accounts, notifications, promotion messages, heartbeat URL, radius, radius reports, router watch, readiness,
-    disk probe, readiness reports, ways back, placement, RADIUS configuration, hooks, https, copy wait`),
+    disk probe, readiness reports, ways back, placement, RADIUS configuration, hooks, https, copy wait, cut off`),
 };
 
 export const EXEMPT_COMMANDS: ByReason<string> = {

@@ -79,8 +79,13 @@ export const deliberateDifferences: readonly Difference[] = [
   },
   {
     until: '87156a36',
-    pattern: /journal\[\]\.type: "main_(went_on|no_longer)_alone"/,
+    pattern: /journal\[\]\.type: "(main_(went_on|no_longer)_alone|sales_(stopped|resumed))"/,
     reason: 'These events go only to the database, which has them under types that every release knows.',
+  },
+  {
+    until: '87156a36',
+    pattern: /headline\.act\.code: "sell_anyway"/,
+    reason: 'This button acts on its own server, so the other members get `look_at_server` in its place.',
   },
   {
     until: '3729eb0f',

@@ -1,12 +1,17 @@
 /** Converts errors of API calls for forms and dialogs. */
 import { t } from '@lingui/core/macro';
 import { ApiError, originalOf, sentenceOf } from './errors.ts';
-import { refusedBy } from './reasons.ts';
+import { names, refusedBy } from './reasons.ts';
 
 /** Returns what a dialog shows for an error. null: there is no error. */
 export function shownFault(error: Error | null) {
   if (error === null) return null;
   const advice = error instanceof ApiError ? adviceOf(error) : [];
+  if (error instanceof ApiError && names('cut_off', error.reasons)) {
+    // There is no main to which this server could point.
+    const reasons = advice.length > 0 ? advice : [t`Nothing was saved.`];
+    return { sentence: refusedBy(error).join(' '), original: null, reasons, isReadOnly: false, mainServer: null };
+  }
   // This notice says that nothing was saved.
   const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY' && advice.length === 0;
   const mainServer = isReadOnly ? error.mainServer : null;

@@ -31,6 +31,8 @@ interface RowFormOptions<Row, Values extends FieldValues, Body extends object, R
   onSaved: (reply: Reply) => void;
   /** True if the form changes the person's own account. Viewers may do this, too. */
   isOwnAccount?: boolean;
+  /** True if the row is another person's account. */
+  isAccount?: boolean;
 }
 
 export function useRowForm<Row, Values extends FieldValues, Body extends object, Reply>(
@@ -38,7 +40,8 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
 ) {
   const { schema, valuesOf, said } = options;
   const writes = useWrites();
-  const reasons = options.isOwnAccount === true ? writes.ownReasons : writes.reasons;
+  const rowReasons = options.isAccount === true && options.row !== null ? writes.accountReasons : writes.reasons;
+  const reasons = options.isOwnAccount === true ? writes.ownReasons : rowReasons;
   const [row, setRow] = useState(options.row);
   const [replaced, setReplaced] = useState<{ label: string; typed: string; now: string }[] | null>(null);
   const form = useForm<Values, unknown, Body>({

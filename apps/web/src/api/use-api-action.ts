@@ -56,6 +56,7 @@ const ACTIONS = {
   renewScript: SLOW_CLUSTER,
   revokeToken: PANEL,
   rotateSecret: SLOW_CLUSTER,
+  sellAnyway: CLUSTER,
   setHeartbeatUrl: PANEL,
   settleHeldDisconnects: PANEL,
   setupMain: SLOW_CLUSTER,

@@ -9,12 +9,16 @@ import { useViewerReasons } from './viewer.ts';
 
 export interface Writes {
   allowed: boolean;
+  /** This main refuses only sales (docs/safety.md#cut-off). */
+  isCutOff: boolean;
   /** A sentence that says why it takes no writes. '' if the server takes writes. */
   sentence: string;
   /** The address of main, which takes writes. null: not known. */
   mainUrl: string | null;
   /** Reasons for disabled buttons that change records. Empty: this person may change them now. */
   reasons: readonly string[];
+  /** The same for existing accounts, their sessions and API tokens. */
+  accountReasons: readonly string[];
   /** The same for the person's own account, which a viewer may change, too. */
   ownReasons: readonly string[];
 }
@@ -26,15 +30,26 @@ export function useWrites(): Writes {
   const viewerReasons = useViewerReasons();
   // Until `me` is loaded, allow writes on the page. The server itself refuses them if it must.
   if (writes === null || writes.allowed) {
-    return { allowed: true, sentence: '', mainUrl: null, reasons: viewerReasons, ownReasons: noReasons };
+    return {
+      allowed: true,
+      isCutOff: false,
+      sentence: '',
+      mainUrl: null,
+      reasons: viewerReasons,
+      accountReasons: viewerReasons,
+      ownReasons: noReasons,
+    };
   }
   const sentence = writes.sentence === '' ? t`This server takes no changes now.` : saidText(writes);
-  const reasons = [sentence];
+  const isCutOff = writes.is_cut_off === true;
+  const ownReasons = isCutOff ? noReasons : [sentence];
   return {
     allowed: false,
+    isCutOff,
     sentence,
     mainUrl: writes.main_url,
-    reasons: [...viewerReasons, ...reasons],
-    ownReasons: reasons,
+    reasons: [...viewerReasons, sentence],
+    accountReasons: [...viewerReasons, ...ownReasons],
+    ownReasons,
   };
 }

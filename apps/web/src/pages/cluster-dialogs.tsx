@@ -5,6 +5,7 @@ import { ChoiceDialog } from '../features/cluster/cluster-settings/choice-dialog
 import { LeaveOutDialog } from '../features/cluster/after/leave-out-dialog.tsx';
 import { ClaimMainDialog } from '../features/cluster/divergence/claim-main-dialog.tsx';
 import { RejoinDialog } from '../features/cluster/divergence/rejoin-dialog.tsx';
+import { SellAnywayDialog } from '../features/cluster/writes/sell-anyway-dialog.tsx';
 import { AllowAsyncDialog } from '../features/cluster/durability/allow-async-dialog.tsx';
 import { HoldDialog } from '../features/cluster/failover/hold-dialog.tsx';
 import { WitnessesDialog } from '../features/cluster/failover/witnesses-dialog.tsx';
@@ -41,6 +42,8 @@ export function ClusterDialog({ kind }: Pick<Dialog, 'kind'>) {
       return <ShutWritesDialog status={status} />;
     case 'allow_async':
       return <AllowAsyncDialog status={status} />;
+    case 'sell_anyway':
+      return <SellAnywayDialog status={status} />;
     case 'rejoin':
       return <RejoinDialog status={status} />;
     case 'clone_again':

@@ -32,7 +32,7 @@ export const clusterRoutes = (
     <Route element={<Overview />}>
       <Route index element={null} />
       {dialogs('promote', 'rehearse', 'hold', 'claim_main', 'demote', 'allow_async', 'settings', 'rejoin', 'leave')}
-      {dialogs('remove_node', 'clone_again')}
+      {dialogs('remove_node', 'clone_again', 'sell_anyway')}
     </Route>
     <Route path="change/:id" element={<Change />} />
     <Route path="set-up" element={<SetUp />} />

@@ -65,6 +65,7 @@ export type ClusterDialog =
   | { kind: 'claim_main' }
   | { kind: 'demote' }
   | { kind: 'allow_async' }
+  | { kind: 'sell_anyway' }
   | { kind: 'rejoin' }
   | { kind: 'clone_again' }
   | { kind: 'leave' }
@@ -86,6 +87,7 @@ export const dialogPaths: Readonly<Record<ClusterDialog['kind'], string>> = {
   claim_main: 'only-main',
   demote: 'shut-writes',
   allow_async: 'allow-async',
+  sell_anyway: 'sell-anyway',
   rejoin: 'rejoin',
   clone_again: 'clone-again',
   leave: 'leave',
@@ -119,6 +121,7 @@ function addressOn(page: string, dialog: ClusterDialog): string {
     return `${page === CLUSTER_TAB ? page : CLUSTER_SETTINGS}/remove/${String(dialog.nodeId)}`;
   // The overview shows the script's command and its progress afterwards.
   if (dialog.kind === 'rejoin' || dialog.kind === 'clone_again') return `${CLUSTER_TAB}/${dialogPaths[dialog.kind]}`;
+  if (dialog.kind === 'sell_anyway') return `${CLUSTER_TAB}/${dialogPaths.sell_anyway}`;
   // The recovery page shows a checklist also without its id in the address.
   const base = dialog.kind === 'leave_out' ? afterAddress(dialog.promotionId) : page;
   return `${base}/${dialogPaths[dialog.kind]}${queryOf(dialog)}`;

@@ -13,7 +13,7 @@ import { withDatabase } from '../with-database.ts';
 /** Faults: NOT_CONFIGURED before the server is main, and those of `withDatabase`. */
 export async function runRestoreNotes(environment: Environment, terminal: Terminal): Promise<void> {
   const readOnlySentence = 'This server is read-only. Run this on main.';
-  const work = { environment, program: 'proxpanel-cluster restore-notes', readOnlySentence };
+  const work = { environment, program: 'proxpanel-cluster restore-notes', readOnlySentence, isNoSale: true };
   const lines = await withDatabase(work, async ({ cluster }) => {
     const { membership } = await readNodeFile(environment.stateDir);
     if (membership?.is_active !== true)

@@ -61,6 +61,7 @@ async function createToken(environment: Environment, name: string, { scope, days
     environment,
     program: 'proxpanel-cluster token create',
     readOnlySentence: 'This server is a secondary; create the token on the main server, and it works here too.',
+    isNoSale: true,
   };
   await withDatabase(work, async ({ panel }, copyWait) => {
     await createTokenStore(panel).insert(row);

@@ -37,6 +37,7 @@ export async function turnOffSecondFactor(environment: Environment, username: st
     environment,
     program: 'proxpanel-cluster user second-factor',
     readOnlySentence: 'This server is a secondary; change the user on the main server.',
+    isNoSale: true,
   };
   await withDatabase(work, async ({ panel }, copyWait) => {
     const user = await createUserStore(panel).change(username, { secondFactor: null }, actorOfHost());
@@ -61,6 +62,7 @@ export async function changeUser(
     environment,
     program: `proxpanel-cluster user ${change}`,
     readOnlySentence: 'This server is a secondary; change the user on the main server.',
+    isNoSale: true,
   };
   await withDatabase(work, async ({ panel }, copyWait) => {
     const users = createUserStore(panel);

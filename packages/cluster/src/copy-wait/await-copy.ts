@@ -5,6 +5,7 @@ import { observeForDecision, policyOf } from '../observing/observe-for-decision.
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { CopyWaitContext } from './context.ts';
+import { awaitsNetwork, isCutOff } from './cut-off-facts.ts';
 import { waitForCopy, type Reading, type RoleNow, type Surroundings } from './wait-for-copy.ts';
 
 /**
@@ -25,6 +26,11 @@ export function awaitCopy(context: CopyWaitContext, slackBytes = 0): Promise<boo
   return waitForCopy(context.memory.copyWaits, surroundings, slackBytes);
 }
 
+/** For a write that is no sale. A main that is cut off confirms it without a secondary (docs/safety.md#cut-off). */
+export async function awaitCopyUnlessCutOff(context: CopyWaitContext): Promise<boolean> {
+  return (await awaitCopy(context)) || isCutOff(context);
+}
+
 export async function readFlushes({ replication, database }: CopyWaitContext): Promise<Reading> {
   try {
     return (await replication.flushPositions()) ?? 'stopped';
@@ -43,17 +49,19 @@ function roleAfter({ memory, nodeFile, roles }: CopyWaitContext, reading: Readin
   if (handover?.side === 'main' && gateShutBy !== null)
     return handover.way === 'dead' || handover.state === 'granted' ? 'gone' : 'unsure';
   if (reading === 'stopped' || gateShutBy === 'lease' || gateShutBy === 'fence') return 'gone';
+  if (memory.cutOff.stop !== null) return 'gone';
   return gateShutBy === null ? 'main' : 'unsure';
 }
 
 /**
  * A main that is cut off from everybody still has its lease for some seconds. So it begins to answer alone only after a renewal
- * that it has asked for since it gave up.
+ * that it has asked for since it gave up. Without an arbiter, it needs an answer from a witness or a member instead.
  */
 function mayAnswerAlone(context: CopyWaitContext, isBeginning: boolean): boolean {
   const { arbiter, memory, nodeFile } = context;
   const { membership } = nodeFile.get();
-  if (!arbiter.configured || membership?.is_active !== true || otherPeers(membership).length === 0) return true;
+  if (membership?.is_active !== true || otherPeers(membership).length === 0) return true;
+  if (!arbiter.configured) return !isBeginning || !awaitsNetwork(context);
   const sinceMs = isBeginning ? (memory.renewalWantedMs ??= bootMs(context)) : -Infinity;
   return isMainSince(observeForDecision(context, membership), policyOf(context, membership), sinceMs);
 }

@@ -1,7 +1,8 @@
 /** What the code in `copy-wait/` uses, and what it keeps in memory (docs/safety.md#confirmed-writes). */
 import type { ClusterEvent } from '@proxpanel/contracts/cluster/events';
+import type { SalesStop } from '@proxpanel/failover/decision/cut-off';
 import type { ObservingContext } from '../observing/context.ts';
-import type { SteadyMs, WallMs } from '../ports/clocks.ts';
+import type { BootMs, SteadyMs, WallMs } from '../ports/clocks.ts';
 
 /** A committed write whose reply waits. It stays in the queue even if its caller has left. */
 export interface Waiter {
@@ -39,6 +40,8 @@ export interface CopyWaits {
   readonly waiters: Set<Waiter>;
   isPolling: boolean;
   polledMs: SteadyMs;
+  /** By PostgreSQL's last answer. */
+  nobodyStreams: boolean;
   /** The best secondary's last position, and when it was first seen. */
   progress: { readonly lsn: bigint; readonly atMs: SteadyMs } | null;
   /**
@@ -59,6 +62,7 @@ export function createCopyWaits(): CopyWaits {
     waiters: new Set(),
     isPolling: false,
     polledMs: -Infinity,
+    nobodyStreams: false,
     progress: null,
     state: 'unproved',
     changedMs: -Infinity,
@@ -67,13 +71,32 @@ export function createCopyWaits(): CopyWaits {
   };
 }
 
+/** On a main that makes the isolation checks (docs/safety.md#cut-off). */
+interface CutOffMemory {
+  /** By node id: when WAL last flowed to that member. */
+  streamedMs: Map<number, BootMs>;
+  /** null: main sells. */
+  stop: SalesStop | null;
+  /** When an admin told main to sell anyway. null: nobody has since a member last answered. */
+  overriddenMs: BootMs | null;
+}
+
+export function createCutOffMemory(): CutOffMemory {
+  return { streamedMs: new Map(), stop: null, overriddenMs: null };
+}
+
 export interface CopyWaitMemory {
+  readonly cutOff: CutOffMemory;
   readonly copyWaits: CopyWaits;
   readonly aloneHistory: AloneHistory;
 }
 
 export function createCopyWaitMemory(): CopyWaitMemory {
-  return { copyWaits: createCopyWaits(), aloneHistory: { searchedTerm: null, lastEndedMs: -Infinity, unsaved: [] } };
+  return {
+    cutOff: createCutOffMemory(),
+    copyWaits: createCopyWaits(),
+    aloneHistory: { searchedTerm: null, lastEndedMs: -Infinity, unsaved: [] },
+  };
 }
 
 export interface CopyWaitContext extends ObservingContext {

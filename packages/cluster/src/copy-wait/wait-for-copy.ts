@@ -11,7 +11,7 @@ import type { CopyWaits, Waiter } from './context.ts';
 import { copiedLsn, needsCopy } from './copied-lsn.ts';
 
 const STALL_LIMIT_MS = 5_000;
-const WAIT_LIMIT_MS = 20_000;
+export const WAIT_LIMIT_MS = 20_000;
 /** For a main that can neither reach a secondary nor prove its role, as in a switchover that hangs. */
 const UNKNOWN_AFTER_MS = 60_000;
 /** Under load, several writes share a poll. With a shorter pause, the polls would slow them down. */
@@ -80,6 +80,7 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
   const membership = surroundings.membership();
   if (membership === null) return settle(waits, asking, true);
   const copied = typeof reading === 'string' ? undefined : copiedLsn(membership, reading.senders);
+  waits.nobodyStreams = copied === null;
   if (typeof reading !== 'string') {
     for (const waiter of asking) waiter.lsn ??= reading.flushLsn - waiter.slackBytes;
     noteCatchUp(
@@ -97,7 +98,7 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
   }
   const open = asking.filter((waiter) => waits.waiters.has(waiter));
   const isBeginning = waits.state !== 'alone';
-  if (role !== 'main' || (isBeginning && !givesUp(waits, open[0], copied === null, askedMs))) surroundings.withdraw();
+  if (role !== 'main' || (isBeginning && !givesUp(waits, open[0], askedMs))) surroundings.withdraw();
   else if (surroundings.mayAnswerAlone(isBeginning)) {
     if (isBeginning) changeState(waits, 'alone', surroundings.clock.steadyMs());
     surroundings.withdraw();
@@ -107,15 +108,16 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
   settle(waits, overdue, false);
 }
 
-function givesUp(
-  { progress }: CopyWaits,
-  oldest: Waiter | undefined,
-  nobodyStreams: boolean,
-  nowMs: SteadyMs,
-): boolean {
+function givesUp(waits: CopyWaits, oldest: Waiter | undefined, nowMs: SteadyMs): boolean {
   if (oldest === undefined) return false;
-  const stalledMs = nowMs - Math.max(oldest.sinceMs, progress?.atMs ?? -Infinity);
-  return nobodyStreams || stalledMs >= STALL_LIMIT_MS || nowMs - oldest.sinceMs >= WAIT_LIMIT_MS;
+  const stalledMs = stalledForMs(waits, nowMs) ?? 0;
+  return waits.nobodyStreams || stalledMs >= STALL_LIMIT_MS || nowMs - oldest.sinceMs >= WAIT_LIMIT_MS;
+}
+
+/** Returns for how long the oldest write has waited without progress. null: none waits. */
+export function stalledForMs({ waiters, progress }: CopyWaits, nowMs: SteadyMs): number | null {
+  const [oldest] = waiters;
+  return oldest === undefined ? null : nowMs - Math.max(oldest.sinceMs, progress?.atMs ?? -Infinity);
 }
 
 function settle({ waiters }: CopyWaits, settled: readonly Waiter[], isSaved: boolean): void {

@@ -4,6 +4,7 @@ import { readFlushes } from './await-copy.ts';
 import { changeState, noteCatchUp } from './catch-up.ts';
 import type { CopyWaitContext } from './context.ts';
 import { copiedLsn, needsCopy } from './copied-lsn.ts';
+import { isCutOff } from './cut-off-facts.ts';
 import { recordAloneEpisodes } from './record-alone-episodes.ts';
 
 export async function watchCopy(context: CopyWaitContext): Promise<void> {
@@ -15,7 +16,8 @@ async function updateState(context: CopyWaitContext): Promise<void> {
   const { clock, database, nodeFile } = context;
   const { copyWaits: waits } = context.memory;
   const { membership } = nodeFile.get();
-  if (!needsCopy(membership) || configuredRole(membership) !== 'main' || database.view().state !== 'writable') {
+  const isSelling = configuredRole(membership) === 'main' && database.view().state === 'writable' && !isCutOff(context);
+  if (!needsCopy(membership) || !isSelling) {
     changeState(waits, 'unproved', clock.steadyMs());
     return;
   }

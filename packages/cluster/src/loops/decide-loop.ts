@@ -6,6 +6,7 @@ import { logIfDefect } from '@proxpanel/contracts/defect';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
 import { decide } from '@proxpanel/failover/decision/decide';
 import { writeDeadlineMs, renewalIntervalMs } from '@proxpanel/failover/decision/lease';
+import { missesSuccessor } from '../copy-wait/cut-off-facts.ts';
 import { notePause } from '../observing/pause-end.ts';
 import { recordEvent } from '../state/record-event.ts';
 import type { ClusterContext } from './cluster-context.ts';
@@ -127,8 +128,8 @@ export async function watchArbiter(context: ClusterContext, signal: AbortSignal)
  * Probes the other servers every second while the decision loop needs new facts about them.
  *
  * - A secondary needs new facts if it receives no WAL, or if no server holds the lease.
- * - Main needs new facts if its database takes no writes, if it does not know yet whether each server answers, or if
- *   `durability` is `sync`.
+ * - Main needs new facts if its database takes no writes, if it does not know yet whether each server answers, if
+ *   `durability` is `sync`, or if it has lost touch with a secondary that could take over.
  */
 export async function probeWhenUrgent(context: ClusterContext, signal: AbortSignal): Promise<void> {
   const { membership } = context.nodeFile.get();
@@ -139,7 +140,8 @@ export async function probeWhenUrgent(context: ClusterContext, signal: AbortSign
     const { state, noRoom, isDiskReadOnly } = observation.database;
     const isWell = state === 'writable' && noRoom === undefined && isDiskReadOnly !== true;
     const unasked = observation.peers.some((peer) => peer.heardMs === null && !peer.apiSilent);
-    if (!isWell || unasked || policy.durability === 'sync') await probePeers(context, signal);
+    if (!isWell || unasked || policy.durability === 'sync' || missesSuccessor(context))
+      await probePeers(context, signal);
     return;
   }
   const { walFlows } = observation.database;

@@ -1,4 +1,7 @@
 /** The loops of the isolation checks (docs/safety.md#isolation). They look each second whether a round is due. */
+import { isInDoubt } from '../copy-wait/cut-off-facts.ts';
+import { saveSuccessors } from '../copy-wait/successors.ts';
+import { watchCutOff } from '../copy-wait/watch-cut-off.ts';
 import { createIsolationMemory } from '../observing/context.ts';
 import { checksIsolation, sharesWal } from '../observing/isolation-facts.ts';
 import { askWitnesses, hearsCluster } from '../observing/watch-witnesses.ts';
@@ -10,8 +13,10 @@ import type { Membership } from '../ports/node-file.ts';
 import { configuredRole, otherPeers } from '../state/membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
 import type { ClusterContext } from './cluster-context.ts';
+import type { Wake } from './loop.ts';
+import type { Task } from './service.ts';
 
-/** Pauses between rounds: on a read-only server that hears no other, while something is amiss, and otherwise. */
+/** Pauses between rounds: on a server that hears no other and does not sell, while something is amiss, and otherwise. */
 const PAUSE_MS = { urgent: 2_000, watchful: 10_000, calm: 30_000 } as const;
 
 export function checkWitnesses(context: ClusterContext, signal: AbortSignal): Promise<void> {
@@ -20,6 +25,20 @@ export function checkWitnesses(context: ClusterContext, signal: AbortSignal): Pr
 
 export function checkOtherPaths(context: ClusterContext, signal: AbortSignal): Promise<void> {
   return whileChecked(context, (membership) => watchOtherPaths(context, membership, signal));
+}
+
+/** Waits for no call, because a round of silent witnesses takes seconds. */
+export function createCutOffTask(context: ClusterContext, _: unknown, wake: Wake): Task {
+  let wasAsking = false;
+  return {
+    tick() {
+      watchCutOff(context);
+      const isAsking = isInDoubt(context) || context.memory.cutOff.stop?.backMs != null;
+      if (isAsking && !wasAsking) ['witnesses', 'urgent probe'].forEach(wake);
+      wasAsking = isAsking;
+      return Promise.resolve();
+    },
+  };
 }
 
 async function whileChecked(context: ClusterContext, check: (membership: Membership) => Promise<void>): Promise<void> {
@@ -50,9 +69,11 @@ async function watchWitnesses(context: ClusterContext, membership: Membership, s
   }
 }
 
-function witnessPauseMs({ memory, database }: ClusterContext, membership: Membership, isHeard: boolean): number {
+function witnessPauseMs(context: ClusterContext, membership: Membership, isHeard: boolean): number {
+  const { memory, database } = context;
+  if (isInDoubt(context)) return 0;
   const takesWrites = configuredRole(membership) === 'main' && database.view().state === 'writable';
-  if (!isHeard) return takesWrites ? PAUSE_MS.watchful : PAUSE_MS.urgent;
+  if (!isHeard) return takesWrites && memory.cutOff.stop === null ? PAUSE_MS.watchful : PAUSE_MS.urgent;
   const isWell = knownWitnesses(membership).length > 0 && memory.isolation.reachability.isolatedSinceMs === null;
   return isWell ? PAUSE_MS.calm : PAUSE_MS.watchful;
 }
@@ -79,5 +100,7 @@ async function watchOtherPaths(context: ClusterContext, membership: Membership, 
     due.flatMap((peer) => [probeOtherPaths(context, membership, peer, signal), reportServing(context, peer, signal)]),
   );
   // On a full disk, an attempt each second would fill the log.
-  if (due.length > 0 || context.nodeFile.lastWriteFailed?.() !== true) await saveMemberUrls(context, membership);
+  if (due.length === 0 && context.nodeFile.lastWriteFailed?.() === true) return;
+  await saveMemberUrls(context, membership);
+  if (isMain) await saveSuccessors(context, membership);
 }

@@ -49,7 +49,7 @@ import { createExchangeTask } from './exchange-loop.ts';
 import { watchFence } from './fence-service.ts';
 import { createHeartbeatUrlTask } from './heartbeat-url-loop.ts';
 import { createHookTask } from './hook-loop.ts';
-import { checkOtherPaths, checkWitnesses } from './isolation-loops.ts';
+import { checkOtherPaths, checkWitnesses, createCutOffTask } from './isolation-loops.ts';
 import type { Loop } from './loop.ts';
 import { createSendTask, sendPromotionNotifications } from './notification-loops.ts';
 import { createOldMainTask } from './old-main-loop.ts';
@@ -174,6 +174,13 @@ export const LOOPS: readonly Loop[] = [
   // Both look whether a round is due.
   { name: 'witnesses', intervalMs: 1_000, tick: checkWitnesses, runsIf: mayCheckIsolation },
   { name: 'other paths', intervalMs: 1_000, tick: checkOtherPaths, runsIf: mayCheckIsolation },
+  // Short on main, because replies wait for the round that it starts.
+  {
+    name: 'cut off',
+    intervalMs: ({ nodeFile }) => (notMain(nodeFile.get().membership) ? 1_000 : 100),
+    create: createCutOffTask,
+    runsIf: mayCheckIsolation,
+  },
   // Before `decide`: without its time, a database that was not looked at yet would count as down since the boot.
   { name: 'database since', run: followDatabase },
   // Short, because a main that cannot renew its lease has only 1 s to end its writes.

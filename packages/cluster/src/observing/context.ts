@@ -110,6 +110,8 @@ export interface OtherPathRound {
   readonly answered: readonly string[];
   /** The member's reply proves that the secondary of the two does not take over. */
   readonly preventsFailover: boolean;
+  /** The member is a secondary that would not take over even from a main without witnesses. */
+  readonly staysBack: boolean;
 }
 
 /** What the isolation checks have found since they were last switched on (docs/safety.md#isolation). */

@@ -8,7 +8,7 @@ import {
 } from '@proxpanel/failover/blockers/off-or-paused';
 import type { Membership } from '../ports/node-file.ts';
 
-export function pausesOf({ hold, last_failover: last }: Membership): Pauses {
+export function pausesOf({ hold, last_failover: last }: Pick<Membership, 'hold' | 'last_failover'>): Pauses {
   return {
     hold: hold === null ? null : { wallUntilMs: Date.parse(hold.until), actor: hold.actor, reason: hold.reason },
     lastFailover: last === null ? null : { wallAtMs: Date.parse(last.at), acknowledged: last.acknowledged },

@@ -12,6 +12,9 @@ import { hearFormerMainsReply } from './hear-former-main.ts';
 import { handleTerm } from './meet-term.ts';
 import { PROBE_TIMEOUT_MS } from './probe-peers.ts';
 
+/** The blockers that outlast the next round of calls. */
+const LASTING_BLOCKERS: readonly string[] = ['no_witness', 'switched_off', 'hold', 'flapping', 'manual_only'];
+
 /** One round of calls to a member. Each reply is signed for its own request, so none can be old. */
 export async function probeOtherPaths(
   context: PeersContext,
@@ -25,14 +28,16 @@ export async function probeOtherPaths(
   const isUrgent = !sharesWal(context, membership, nodeId);
   const answered: string[] = [];
   let preventsFailover = false;
+  let staysBack = false;
   const record = (): void => {
-    otherPaths.set(nodeId, { endedMs: bootMs(context), isUrgent, answered, preventsFailover });
+    otherPaths.set(nodeId, { endedMs: bootMs(context), isUrgent, answered, preventsFailover, staysBack });
   };
   const replies = await Promise.all(
     otherUrlsOf(context, membership, nodeId).map(async (url) => {
       const reply = await ask(context, membership, peer, url, signal);
       if (reply === null) return null;
       answered.push(url);
+      staysBack = reply.blocks?.automatic.some(({ code }) => LASTING_BLOCKERS.includes(code)) === true;
       // While WAL seems to flow, a main with `sync` has not noticed yet that its commits will wait.
       if (isUrgent && isFailoverPrevented(context, membership, reply)) {
         preventsFailover = true;

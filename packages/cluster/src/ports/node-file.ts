@@ -68,6 +68,9 @@ export type KeptEnd = z.infer<typeof keptEndSchema>;
 
 const waitedForSchema = z.object({ secret: z.string(), waiting_node_ids: z.array(nodeIdSchema) });
 
+const successorSchema = z.object({ node_id: nodeIdSchema, paused_until: timestampSchema.nullable() });
+export type Successor = z.infer<typeof successorSchema>;
+
 /** The only other member, which this main has replaced and not heard since (docs/safety.md#survivor). */
 const formerMainSchema = z.object({
   node_id: nodeIdSchema,
@@ -192,6 +195,8 @@ const membershipFieldsSchema = z.object({
   mains_version: z.object({ node_id: nodeIdSchema, version: z.string() }).nullable().default(null),
   /** The addresses that have answered steadily while main was heard (docs/safety.md#isolation). */
   witnesses: z.array(z.string()).optional(),
+  /** On main: the secondaries that could take over from it in this term (docs/safety.md#cut-off). */
+  successors: z.object({ term: termSchema, members: z.array(successorSchema) }).optional(),
   /** Key: a member's node id. Value: its panel at each address of its machine, as it last told them. */
   member_urls: z.record(z.string(), z.array(z.string())).optional(),
   /** The durability that main last set. It is stored here for a cluster without an arbiter (docs/safety.md#durability). */

@@ -6,6 +6,7 @@ import type { Reason } from '@proxpanel/contracts/primitives';
 import { isSameName } from '@proxpanel/contracts/messages/names';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { overrideStop } from '../copy-wait/watch-cut-off.ts';
 import { askPromises } from '../lease/promises.ts';
 import type { ReplicationContext } from './context.ts';
 import { configuredRole, otherPeers, requireMembership } from '../state/membership.ts';
@@ -69,6 +70,7 @@ export async function allowAsync(context: ReplicationContext, confirm: string, a
     );
     const since = new Date(context.clock.nowMs()).toISOString();
     await inDurabilityTurn(context, () => waitForNobody(context, since));
+    if (context.memory.cutOff.stop !== null) overrideStop(context, actor);
     const names = silent.map((peer) => `"${peer.display_name}"`).join(', ');
     const fate =
       silent.length === 0

@@ -29,6 +29,8 @@ export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   'node_renamed',
   'main_went_on_alone',
   'main_no_longer_alone',
+  'sales_stopped',
+  'sales_resumed',
 ]);
 
 export interface EventInput {

@@ -28,6 +28,11 @@ export function withWitnesses(membership: Membership, witnesses: readonly string
   return { ...membership, witnesses: [...witnesses] };
 }
 
+/** Records who could take over from this main (docs/safety.md#cut-off). */
+export function withSuccessors(membership: Membership, successors: NonNullable<Membership['successors']>): Membership {
+  return { ...membership, successors };
+}
+
 /** Records where the other members can be called if their usual address is silent. */
 export function withMemberUrls(membership: Membership, urls: NonNullable<Membership['member_urls']>): Membership {
   return { ...membership, member_urls: urls };

@@ -9,6 +9,8 @@ import { describeEffectiveRole } from '@proxpanel/failover/decision/effective-ro
 import { Fault } from '@proxpanel/contracts/fault';
 import { inFields, inTurn } from '@proxpanel/contracts/messages/say';
 import type { StatusContext } from './context.ts';
+import { WRITES_WHILE_CUT_OFF } from '@proxpanel/contracts/api/writes';
+import { isCutOff } from '../copy-wait/cut-off-facts.ts';
 import { listEvents, listJournal } from '../heartbeat/list-events.ts';
 import { readLastRehearsal } from '../switchover/rehearse-switchover.ts';
 import { readCurrentOperation } from './read-change.ts';
@@ -161,7 +163,9 @@ function readServices(context: StatusContext): Pick<ClusterStatus, 'database' | 
       restart_command: restartCommand(context),
     },
     redis: { state: redis.state, link_up: redis.linkUp, ...inTurn(redis) },
-    writes: { allowed: roles.writesAllowed && view.state === 'writable', ...inTurn(roles) },
+    writes: isCutOff(context)
+      ? WRITES_WHILE_CUT_OFF
+      : { allowed: roles.writesAllowed && view.state === 'writable', ...inTurn(roles) },
   };
 }
 

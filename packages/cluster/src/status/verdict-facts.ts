@@ -3,7 +3,7 @@
  * decided, and the reasons against a failover. Reads only what is in memory and in node.json.
  */
 import { inTurn } from '@proxpanel/contracts/messages/say';
-import { FLAP_WINDOW_MS } from '@proxpanel/failover/blockers/off-or-paused';
+import { pausesEndMs } from '@proxpanel/failover/blockers/off-or-paused';
 import { silenceOf } from '@proxpanel/failover/decision/silence';
 import type {
   ArbiterVerdictFacts,
@@ -17,8 +17,9 @@ import type {
 } from '@proxpanel/failover/health/facts';
 import { isSignOfLife } from '@proxpanel/failover/blockers/find-blockers';
 import { sayLines } from '../checklist/lines.ts';
+import { isCutOff } from '../copy-wait/cut-off-facts.ts';
 import { awaitsOtherPaths } from '../observing/isolation-facts.ts';
-import { findOffOrPaused } from '../observing/off-or-paused.ts';
+import { findOffOrPaused, pausesOf } from '../observing/off-or-paused.ts';
 import { observeForDecision, policyOf } from '../observing/observe-for-decision.ts';
 import { receiverStreams } from '../observing/observe-replication.ts';
 import type { Fence } from '../ports/fence-schema.ts';
@@ -92,6 +93,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     rehearsal: rehearsalFacts(context),
     loss: role === 'main' || mainPeer(membership) === null ? null : lossFacts(context, membership),
     cutLink: readCutLink(context, membership),
+    isCutOff: isCutOff(context),
     rebootingNodeId: rebootingNodeId(context, membership),
     isFormerMainOff: context.arbiter.configured ? undefined : formerMainOf(membership)?.is_off,
     copies,
@@ -299,7 +301,7 @@ function lossFacts(context: StatusContext, membership: Membership): MainLossFact
 }
 
 function takeOverFacts(context: StatusContext, membership: Membership): TakeOverFacts {
-  const { hold, settings, last_failover: last } = membership;
+  const { hold, settings } = membership;
   const { failoverAfterMs, leaseTtlMs } = policyOf(context, membership);
   const nowMs = context.clock.nowMs();
   const { blockers } = takeOverOutlook(context, membership);
@@ -308,8 +310,8 @@ function takeOverFacts(context: StatusContext, membership: Membership): TakeOver
   );
   const codes = findOffOrPaused(membership, nowMs).map(({ code }) => code);
   const isHeld = hold !== null && codes.includes('hold');
-  const isUnseen = last !== null && codes.includes('flapping');
-  const resumesMs = Math.max(isHeld ? Date.parse(hold.until) : 0, isUnseen ? Date.parse(last.at) + FLAP_WINDOW_MS : 0);
+  const isUnseen = codes.includes('flapping');
+  const resumesMs = isHeld || isUnseen ? pausesEndMs(pausesOf(membership)) : 0;
   return {
     blockers,
     manualSyncStandby: settings.durability === 'sync' ? manual?.display_name : undefined,

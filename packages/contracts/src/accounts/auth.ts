@@ -1,7 +1,8 @@
 /** Signing in and out (docs/api.md#people). */
 import { z } from 'zod';
+import { writesSchema } from '../api/writes.ts';
 import { newPasswordSchema } from '../panel/primitives.ts';
-import { timestampSchema, sentenceSchema } from '../primitives.ts';
+import { timestampSchema } from '../primitives.ts';
 import { userRoleSchema } from '../roles.ts';
 import { normalizeTyped } from '../values/text.ts';
 
@@ -57,7 +58,7 @@ export const meReplySchema = z.object({
    */
   accounts_from_main_since: z.string().nullable(),
   /** Whether this server takes writes. If it does not, `sentence` says why, and `main_url` is the address of main. */
-  writes: sentenceSchema.extend({ allowed: z.boolean(), main_url: z.string().nullable() }),
+  writes: writesSchema.extend({ main_url: z.string().nullable() }),
   /** True if PANEL_ENCRYPTION_KEY is set. Without it the panel cannot store passwords of subscribers. */
   keeps_secrets: z.boolean(),
 });

@@ -30,6 +30,7 @@ export const pagePaths = [
   '/settings/cluster/only-main',
   '/settings/cluster/shut-writes',
   '/settings/cluster/allow-async',
+  '/settings/cluster/sell-anyway',
   '/settings/cluster/settings',
   '/settings/cluster/rejoin',
   '/settings/cluster/clone-again',

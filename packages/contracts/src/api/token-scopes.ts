@@ -28,6 +28,7 @@ const CLUSTER_CHANGE: readonly EndpointName[] = [
   'acknowledgeFailover',
   'confirmMainOff',
   'allowAsync',
+  'sellAnyway',
   'settleLines',
   'backupDone',
   'nightlyBackup',

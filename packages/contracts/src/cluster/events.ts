@@ -69,6 +69,8 @@ export const groupOfEvent: Readonly<Record<EventType, EventGroup>> = {
   durability_restored: 'trouble',
   main_went_on_alone: 'trouble',
   main_no_longer_alone: 'trouble',
+  sales_stopped: 'trouble',
+  sales_resumed: 'trouble',
   arbiter_lost: 'trouble',
   arbiter_back: 'trouble',
   settings_changed: 'settings',

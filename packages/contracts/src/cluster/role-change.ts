@@ -109,7 +109,13 @@ export const claimMainBodySchema = z.object({ confirm: typedNameSchema, reason: 
 export const demoteBodySchema = z.object({ confirm: typedNameSchema, reason: reasonTextSchema.optional() }).strict();
 export const allowAsyncBodySchema = z.object({ confirm: typedNameSchema }).strict();
 /** `slack_bytes`: how much WAL the secondary may still lack. */
-export const awaitCopyBodySchema = z.object({ slack_bytes: z.int().nonnegative().default(0) }).strict();
+export const awaitCopyBodySchema = z
+  .object({
+    slack_bytes: z.int().nonnegative().default(0),
+    /** False: a main that is cut off confirms the write too (docs/safety.md#cut-off). */
+    is_sale: z.boolean().default(true),
+  })
+  .strict();
 
 /**
  * Main sends this to the candidate.

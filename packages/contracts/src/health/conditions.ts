@@ -45,6 +45,7 @@ export const conditionCodeSchema = z.enum([
   'indicator_failed',
   'link_cut',
   'main_alone_cut_off',
+  'main_cut_off',
   'main_lost_arbiter',
   'main_lost_blocked',
   'main_lost_by_hand',

@@ -1,5 +1,6 @@
 /** Reply of GET /api/cluster/status: everything that the Cluster tab shows. The page asks for it about every 5 s. */
 import { z } from 'zod';
+import { writesSchema } from '../api/writes.ts';
 import { divergenceSchema, holdSchema, lastFailoverSchema, rehearsalSchema } from '../cluster/role-change.ts';
 import { clusterEventSchema } from '../cluster/events.ts';
 import { hostCommandsSchema, usualCommands } from '../messages/host-commands.ts';
@@ -217,7 +218,7 @@ export const clusterStatusSchema = z.object({
     restart_command: z.string().nullable(),
   }),
   redis: sentenceSchema.extend({ state: redisStateSchema, link_up: z.boolean().nullable() }),
-  writes: sentenceSchema.extend({ allowed: z.boolean() }),
+  writes: writesSchema,
   resources: z.object({
     cpu_percent: percentSchema.nullable(),
     memory_percent: percentSchema.nullable(),

@@ -8,6 +8,7 @@ export const verdictActs = [
   'promote',
   'claim_main',
   'allow_async',
+  'sell_anyway',
   'acknowledge_failover',
   'go_on_with_list',
   'pause',

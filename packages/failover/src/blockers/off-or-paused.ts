@@ -40,6 +40,14 @@ export function whyOffOrPaused(
   return reasons;
 }
 
+/** Returns when the last pause ends or has ended, by the wall clock. -Infinity: there is none. */
+export function pausesEndMs({ hold, lastFailover: last }: Pauses): number {
+  return Math.max(
+    hold?.wallUntilMs ?? -Infinity,
+    last?.acknowledged === false ? last.wallAtMs + FLAP_WINDOW_MS : -Infinity,
+  );
+}
+
 /** The part of `whyOffOrPaused` that needs no clock. */
 export function whyOff(autoFailover: boolean): Reason<'switched_off'>[] {
   return autoFailover ? [] : [{ code: 'switched_off', ...say('Automatic failover is switched off.') }];

@@ -48,6 +48,8 @@ export interface VerdictFacts {
   readonly loss: MainLossFacts | null;
   /** Missing or null: no link is known to be cut. */
   readonly cutLink?: CutLinkFacts | null;
+  /** This server is main, and has stopped selling (docs/safety.md#cut-off). */
+  readonly isCutOff?: boolean;
   /** The server that has lately handed over at its shutdown, and does not follow yet. */
   readonly rebootingNodeId?: number | undefined;
   /** On a main that has not heard the server that it replaced: whether that one is known to be off. */

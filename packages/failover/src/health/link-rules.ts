@@ -1,8 +1,31 @@
-/** Main serves and the secondary knows it, but their usual link does not work (docs/safety.md#isolation). */
+/** What the isolation checks find out about a main that no secondary follows (docs/safety.md#isolation). */
 import { inTurn, say } from '@proxpanel/contracts/messages/say';
+import { sayNoWrites } from './briefs.ts';
 import { row, type VerdictRow } from './rule.ts';
 import { goodCopy } from './secondary-rules.ts';
 
+export const ROW_OF_CUT_OFF_MAIN: VerdictRow = row({
+  code: 'main_cut_off',
+  rank: 'no_writer',
+  incident: 'availability',
+  hidesFacts: true,
+  node: 'main',
+  level: 'act_now',
+  topic: 'main',
+  act: 'sell_anyway',
+  when: ({ isCutOff, mainsDatabase, self, copies }) =>
+    isCutOff === true && mainsDatabase === 'writable' ? { self, others: copies.map(({ name }) => name) } : null,
+  words: (params) => [
+    say('{self} has lost its network, and has stopped selling.', params),
+    inTurn(
+      say('It reaches no member and no witness, so another server may have taken over.'),
+      say('Repair its network: it then sells again by itself, or follows the new main.'),
+    ),
+  ],
+  brief: ({ self }) => ({ effect: sayNoWrites(self), action: say('Check its network.') }),
+});
+
+/** Main serves and the secondary knows it, but their usual link does not work. */
 export const ROW_OF_CUT_LINK: VerdictRow = row({
   code: 'link_cut',
   rank: 'no_spare',

@@ -8,7 +8,7 @@ import type { Reason } from '@proxpanel/contracts/primitives';
 import { headlineAndRest, inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { AT_RISK, REPAIR, sayCheck, sayNoWrites, sayStartPostgres, twoWriters } from './briefs.ts';
 import { ROW_OF_FULL_MAIN } from './disk-rules.ts';
-import { ROW_OF_CUT_LINK } from './link-rules.ts';
+import { ROW_OF_CUT_LINK, ROW_OF_CUT_OFF_MAIN } from './link-rules.ts';
 import { sayRemedyOfDatabase, sayStart } from './start-database.ts';
 import type { MainLossFacts, VerdictFacts } from './facts.ts';
 import { PANEL_START_MS, sayPanelIsMissing } from './silent-main.ts';
@@ -96,6 +96,7 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     brief: ({ main }) => ({ effect: sayNoWrites(main), action: say('Check its disk.') }),
   }),
   ROW_OF_FULL_MAIN,
+  ROW_OF_CUT_OFF_MAIN,
   row({
     code: 'commits_wait',
     rank: 'no_writer',
@@ -260,7 +261,8 @@ export const ROWS_ABOUT_MAIN: readonly VerdictRow[] = [
     level: 'at_risk',
     topic: 'main',
     act: 'look_at_server',
-    when: (facts) => (waitsForChecklist(facts) || facts.cutLink != null ? null : cutOff(facts)),
+    when: (facts) =>
+      waitsForChecklist(facts) || facts.cutLink != null || facts.isCutOff === true ? null : cutOff(facts),
     words: (params) => [
       say(
         params.is_past === 1

@@ -11,6 +11,7 @@ const LOCAL_ACTS: readonly (VerdictAct | undefined)[] = [
   'promote',
   'claim_main',
   'allow_async',
+  'sell_anyway',
   'copy_command',
   'leave',
 ];

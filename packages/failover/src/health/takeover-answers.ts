@@ -52,6 +52,7 @@ const NOW: Readonly<Record<string, Telling>> = {
   commits_hang: shut(you, say('Bring the disk back, or switch main off.')),
   cannot_save: shut(you, say('Free some space.')),
   commits_wait: shut(you, say('Bring the second server back, or allow writes without it.')),
+  main_cut_off: shut(say('The servers'), say('A secondary that still has its network takes over by itself.')),
   demoted_by_admin: shut(you, say('No server opens them again by itself.')),
   main_waiting: (finding, facts) => {
     if (finding.params['has_panel'] === 0) return shut(you, consequenceOf(finding))(finding, facts);

@@ -53,7 +53,7 @@ test('a pause delays no critical alert, and all warnings but these', () => {
 
 test('while one of these holds, no alert ends', () => {
   expect(codesWhere((code) => !viewOf(code, 'info', 0).is_complete)).toMatchInlineSnapshot(
-    `"commits_hang copy_down database_down main_lost_arbiter main_lost_blocked main_lost_by_hand main_lost_counting readiness_unknown rebooting resuming starting switching switching_granted taking_over"`,
+    `"commits_hang copy_down database_down main_cut_off main_lost_arbiter main_lost_blocked main_lost_by_hand main_lost_counting readiness_unknown rebooting resuming starting switching switching_granted taking_over"`,
   );
 });
 

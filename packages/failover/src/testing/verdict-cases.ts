@@ -104,6 +104,12 @@ const ABOUT_MAIN: Readonly<Record<string, Case>> = {
     act: 'look_at_server',
     says: /^Tripoli DC2 is silent, and may have taken over at.*both may take writes/,
   },
+  main_cut_off: {
+    facts: mainFacts({ ...copy(away), isCutOff: true }),
+    level: 'act_now',
+    act: 'sell_anyway',
+    says: /^Beirut DC1 has lost its network, and has stopped selling\./,
+  },
   main_waiting: {
     facts: mainFacts({ databaseState: 'recovery', mainsDatabase: 'recovery', decision: 'It asks the others.' }),
     level: 'act_now',

@@ -111,8 +111,9 @@ async function run(
     if (counts.invalid > 0) return 'invalid';
     if (options.dry_run) return 'checked';
     await transaction.save(job.actor, async (done) => {
-      // Every sale would wait behind the queue that the import builds. If the role is gone, the commit fails.
-      await awaitCopy(IMPORT_SLACK_BYTES);
+      // Every sale would wait behind the queue that the import builds.
+      if (!(await awaitCopy(IMPORT_SLACK_BYTES)))
+        throw new Fault('READ_ONLY', 'This server no longer takes writes. Nothing was saved.');
       onProgress({ type: 'progress', phase: 'saving', done, total: counts.added + counts.updated });
     });
     return 'imported';

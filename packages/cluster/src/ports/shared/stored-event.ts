@@ -9,6 +9,8 @@ import type { EventType } from '@proxpanel/contracts/roles';
 const STORED_TYPES: ReadonlyMap<EventType, EventType> = new Map([
   ['main_went_on_alone', 'durability_degraded'],
   ['main_no_longer_alone', 'durability_restored'],
+  ['sales_stopped', 'durability_degraded'],
+  ['sales_resumed', 'durability_restored'],
 ]);
 
 export function toStoredEvent(event: ClusterEvent): ClusterEvent {

@@ -202,6 +202,14 @@ export const clusterEndpoints = {
     body: change.allowAsyncBodySchema,
     reply: okReplySchema,
   },
+  sellAnyway: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/sell-anyway',
+    summary: 'Let this main sell although it is cut off, until a member answers',
+    body: emptyBodySchema,
+    reply: okReplySchema,
+  },
   awaitCopy: {
     access: 'admin',
     runsOn: 'any',

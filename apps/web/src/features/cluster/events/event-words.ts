@@ -54,6 +54,8 @@ export function typeText(type: EventType): string {
     node_diverged: t`Node diverged`,
     durability_degraded: t`Durability degraded`,
     durability_restored: t`Durability restored`,
+    sales_stopped: t`Sales stopped`,
+    sales_resumed: t`Sales resumed`,
     main_went_on_alone: t`Main went on alone`,
     main_no_longer_alone: t`Main no longer alone`,
     hold_set: t`Pause started`,

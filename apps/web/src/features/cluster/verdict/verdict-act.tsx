@@ -4,6 +4,7 @@ import type { Finding } from '@proxpanel/contracts/health/verdict';
 import { Link } from 'react-router';
 import { useStatus } from '../../../api/cluster-status.ts';
 import { blockedBy } from '../../../api/reasons.ts';
+import { useViewerReasons } from '../../../api/viewer.ts';
 import { CLUSTER_TAB, useOpenDialog, type ClusterDialog } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -21,6 +22,7 @@ export function VerdictAct({ finding }: { finding: Finding }) {
     isShut: isShutByAdmin(status),
     server: serverName(status, finding),
   }));
+  const viewerReasons = useViewerReasons();
   const page = pageOfFinding(finding) ?? CLUSTER_TAB;
   switch (finding.act?.code) {
     case 'claim_main':
@@ -39,6 +41,8 @@ export function VerdictAct({ finding }: { finding: Finding }) {
           reasons={blockedBy(actions.allow_async)}
         />
       );
+    case 'sell_anyway':
+      return <DialogButton dialog={{ kind: 'sell_anyway' }} label={t`Sell anyway…`} reasons={viewerReasons} />;
     case 'switch_on':
       return (
         <DialogButton

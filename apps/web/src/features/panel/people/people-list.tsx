@@ -97,7 +97,7 @@ interface PeopleTableProps {
 }
 
 function PeopleTable({ people, onOpen }: PeopleTableProps) {
-  const { reasons } = useWrites();
+  const { accountReasons: reasons } = useWrites();
   const viewerReasons = useViewerReasons();
   const columns: Column<Person>[] = [
     { key: 'username', title: t`User name`, cell: (person) => <PersonName person={person} /> },

@@ -49,6 +49,7 @@ interface PersonDialogProps {
 export function PersonDialog({ person, onSaved, onClose }: PersonDialogProps) {
   const rowForm = useRowForm({
     row: person,
+    isAccount: true,
     schema: (person === null ? newSchema : changedSchema) as z.ZodType<PersonOutput, PersonValues>,
     valuesOf,
     said,

@@ -6,7 +6,7 @@ import { SessionList } from '../session-list.tsx';
 
 /** Shows an admin where another person is signed in. */
 export function SessionsDialog({ username, onClose }: { username: string; onClose: () => void }) {
-  const { reasons } = useWrites();
+  const { accountReasons: reasons } = useWrites();
   return (
     <Dialog
       title={t`Sessions of ${{ name: username }}`}

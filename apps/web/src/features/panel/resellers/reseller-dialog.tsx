@@ -50,6 +50,7 @@ function said(values: ResellerValues): [string, string][] {
 export function ResellerDialog({ reseller, onClose }: { reseller: Reseller | null; onClose: () => void }) {
   const rowForm = useRowForm({
     row: reseller,
+    isAccount: true,
     schema: (reseller === null ? newSchema : changedSchema) as z.ZodType<ResellerOutput, ResellerValues>,
     valuesOf,
     said,

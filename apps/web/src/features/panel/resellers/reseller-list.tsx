@@ -64,7 +64,7 @@ interface ResellerTableProps {
 }
 
 function ResellerTable({ rows, currency, onOpen }: ResellerTableProps) {
-  const { reasons } = useWrites();
+  const { reasons, accountReasons } = useWrites();
   const columns: Column<Reseller>[] = [
     {
       key: 'username',
@@ -107,7 +107,7 @@ function ResellerTable({ rows, currency, onOpen }: ResellerTableProps) {
           </WriteButton>
           <WriteButton
             compact
-            reasons={reasons}
+            reasons={accountReasons}
             onClick={() => {
               onOpen({ kind: 'edit', reseller });
             }}

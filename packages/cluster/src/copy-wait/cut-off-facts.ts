@@ -1,0 +1,105 @@
+/** Reads from memory whether this main is cut off, or may be (docs/safety.md#cut-off). */
+import { hasShownNetwork, type CutOffFacts, type MemberTouch } from '@proxpanel/failover/decision/cut-off';
+import { checksIsolation } from '../observing/isolation-facts.ts';
+import { senderOf } from '../observing/observe-replication.ts';
+import { knownWitnesses } from '../observing/witness-addresses.ts';
+import type { Membership } from '../ports/node-file.ts';
+import { configuredRole, otherPeers } from '../state/membership.ts';
+import { bootMs, contactWith, isSilent } from '../state/peer-contact.ts';
+import type { CopyWaitContext } from './context.ts';
+import { findSuccessors, pausedUntilMs } from './successors.ts';
+import { stalledForMs, WAIT_LIMIT_MS } from './wait-for-copy.ts';
+
+/** Early enough for the witnesses to have answered when the wait gives up. */
+const DOUBT_AFTER_MS = 1_000;
+
+/** Returns whether this main takes writes, but refuses sales. */
+export function isCutOff({ memory, roles }: Pick<CopyWaitContext, 'memory' | 'roles'>): boolean {
+  return memory.cutOff.stop !== null && roles.view().writesAllowed;
+}
+
+/** Returns the membership of a main that makes the isolation checks, and otherwise null. */
+export function checkingMain(context: CopyWaitContext): Membership | null {
+  const { membership } = context.nodeFile.get();
+  const isMain = membership !== null && configuredRole(membership) === 'main';
+  return isMain && checksIsolation(context, membership) ? membership : null;
+}
+
+export function streamsTo({ memory: { positions } }: CopyWaitContext, nodeId: number): boolean {
+  const state = positions === null ? undefined : senderOf(positions, nodeId)?.state;
+  return state === 'streaming' || state === 'catchup';
+}
+
+export function readCutOffFacts(context: CopyWaitContext, membership: Membership): CutOffFacts {
+  const { clock, memory } = context;
+  const { answeredMs, isolatedSinceMs } = memory.isolation.reachability;
+  return {
+    mayBeReplaced:
+      memory.cutOff.overriddenMs === null &&
+      knownWitnesses(membership).length > 0 &&
+      findSuccessors(context, membership).some((successor) => pausedUntilMs(successor) <= clock.nowMs()),
+    lostTouchMs: lostTouchMs(context, membership),
+    witnessedMs: answeredMs ?? -Infinity,
+    isIsolated: isolatedSinceMs !== null,
+    members: otherPeers(membership).map(({ node_id: nodeId }) => touchOf(context, membership, nodeId)),
+  };
+}
+
+/** A cut ends the WAL senders only after their time-out. A write that gets no further shows it sooner. */
+function lostTouchMs(context: CopyWaitContext, membership: Membership): number | null {
+  const { cutOff, copyWaits } = context.memory;
+  if (!otherPeers(membership).some(({ node_id: id }) => streamsTo(context, id)))
+    return Math.max(context.own.startedMs, ...cutOff.streamedMs.values());
+  const stalledMs = stalledForMs(copyWaits, context.clock.steadyMs());
+  if (stalledMs === null) return null;
+  // The wait asks PostgreSQL more often, so it sees first that the senders have ended.
+  const doubtedMs = copyWaits.nobodyStreams ? stalledMs : stalledMs - DOUBT_AFTER_MS;
+  return doubtedMs < 0 ? null : bootMs(context) - doubtedMs;
+}
+
+function touchOf(context: CopyWaitContext, membership: Membership, nodeId: number): MemberTouch {
+  const contact = contactWith(context, nodeId);
+  const otherPath = context.memory.isolation.otherPaths.get(nodeId);
+  return {
+    isReached: streamsTo(context, nodeId) || !isSilent(contact),
+    staysBack: otherPath?.isUrgent === true && otherPath.staysBack,
+    heardMs: contact.heardMs ?? -Infinity,
+    probedMs: Math.max(contact.probedMs ?? -Infinity, contact.failedMs ?? -Infinity),
+    deniesRole: deniesRole(context, membership, nodeId),
+  };
+}
+
+function deniesRole({ memory }: CopyWaitContext, { term, node_id: ownId }: Membership, nodeId: number): boolean {
+  const probe = memory.probes.get(nodeId);
+  if (probe?.lastFailedAtMs !== null || probe.reply === null) return false;
+  const { reply } = probe;
+  if (reply.term > term || (reply.term === term && reply.main_node_id !== ownId)) return true;
+  // A candidate raises its term only after its first steps.
+  const isBusy = reply.blocks?.automatic.some(({ code }) => code === 'operation_running') === true;
+  return isBusy && reply.standing === 'following';
+}
+
+/** Returns whether a reply that no secondary has confirmed must wait on, until main knows whether it is cut off. */
+export function awaitsNetwork(context: CopyWaitContext): boolean {
+  const membership = checkingMain(context);
+  if (membership === null || hasShownNetwork(readCutOffFacts(context, membership))) return false;
+  // Hundreds of routers take long to ask. Any other delay is a fault of the checks, which must not stop the sales.
+  const { copyWaits, isolation } = context.memory;
+  return isolation.isSearching || (stalledForMs(copyWaits, context.clock.steadyMs()) ?? 0) < WAIT_LIMIT_MS;
+}
+
+/** Returns whether main needs the witnesses' next round at once. */
+export function isInDoubt(context: CopyWaitContext): boolean {
+  const membership = checkingMain(context);
+  if (membership === null) return false;
+  const facts = readCutOffFacts(context, membership);
+  return !facts.isIsolated && !hasShownNetwork(facts);
+}
+
+/** Returns whether main should hear at once of a member that returns: it may have taken over. */
+export function missesSuccessor(context: CopyWaitContext): boolean {
+  const membership = checkingMain(context);
+  if (membership === null) return false;
+  if (context.memory.cutOff.stop !== null) return true;
+  return lostTouchMs(context, membership) !== null && findSuccessors(context, membership).length > 0;
+}
