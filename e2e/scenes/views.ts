@@ -47,6 +47,14 @@ export const notificationSettings: View = {
   },
 };
 
+export const sellAnywayDialog: View = {
+  verdict: 'main_cut_off',
+  open: async (page) => {
+    await page.getByRole('button', { name: 'Sell anyway…' }).click();
+    await page.getByRole('dialog').waitFor();
+  },
+};
+
 export const switchoverDialog: View = { verdict: 'protected', open: (page) => openPromote(page, 'Planned') };
 
 export const emergencyDialog: View = { verdict: 'main_lost_counting', open: (page) => openPromote(page, 'Emergency') };

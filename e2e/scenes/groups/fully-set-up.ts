@@ -4,10 +4,12 @@ import type { SceneCluster } from '../cluster.ts';
 import { inRecovery, runs, standby, subscriberCount } from '../facts.ts';
 import type { Group } from '../scene.ts';
 import { setUpFully } from '../set-up.ts';
-import { emergencyDialog, notificationSettings, routersPage, switchoverDialog } from '../views.ts';
+import { emergencyDialog, notificationSettings, routersPage, sellAnywayDialog, switchoverDialog } from '../views.ts';
 import { healthy } from './healthy-pair.ts';
 import { mainIsDead } from './main-lost.ts';
 import { cutLink } from './two-mains.ts';
+
+const mainIsCutOff = [inRecovery('beirut', false), standby('beirut', 'tripoli', null)];
 
 export const fullySetUp: Group = {
   name: 'two servers that are fully set up',
@@ -68,6 +70,17 @@ export const fullySetUp: Group = {
       ],
     },
     ...cutLink,
+    {
+      scenes: [
+        {
+          code: 'main_cut_off',
+          on: 'beirut',
+          make: (cluster) => cluster.testbed.cutHost(cluster.server('beirut')),
+          facts: mainIsCutOff,
+        },
+        { code: 'sell_anyway', on: 'beirut', view: sellAnywayDialog, facts: mainIsCutOff },
+      ],
+    },
   ],
 };
 

@@ -23,6 +23,25 @@ test('while writes are shut, exactly the writes outside of sign-in and cluster a
   }
 });
 
+test('a main that is cut off refuses every write but those of existing accounts and of the cluster', async () => {
+  const testApp = await startTestApp();
+  registerRemaining(testApp.app);
+  testApp.state.writes = { allowed: true, isCutOff: true, mainApiUrl: null };
+  const passed = [];
+  for (const [name, { method, path }] of Object.entries(endpoints)) {
+    const { json } = await testApp.ask(method, path.replaceAll(/:\w+/g, '7'));
+    const isAlwaysOpen = method === 'GET' || path.startsWith('/api/cluster/');
+    if (isAlwaysOpen) expect([name, json?.code]).not.toEqual([name, 'READ_ONLY']);
+    else if (json?.code !== 'READ_ONLY') passed.push(name);
+  }
+  expect(passed.join(' ')).toMatchInlineSnapshot(
+    `"login refresh logout changePassword endOtherSessions endSession turnOnSecondFactor turnOffSecondFactor changeReseller changePerson endSessionOf"`,
+  );
+  const { status, json } = await testApp.ask('POST', '/api/subscribers');
+  expect(status).toBe(503);
+  expect(json).toMatchObject({ error: expect.stringContaining('lost its network'), reasons: [{ code: 'cut_off' }] });
+});
+
 test('every method that writes is refused below /api, known route or not, signed in or not', async () => {
   const { ask, state, signIn } = await startTestApp();
   const token = await signIn('reseller');

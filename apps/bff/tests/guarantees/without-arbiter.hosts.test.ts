@@ -124,6 +124,26 @@ testRow('the new main restarts while the former main is off', {}, async (site) =
   await expectTakeover(site);
 });
 
+testRow('main loses its network', CUT_LINK, async (site) => {
+  await site.pair.testbed.cutHost(site.main);
+  await expectTakeover(site);
+  await site.pair.testbed.healHost(site.main);
+  await site.recover();
+  await expectWhole(site, site.spare);
+});
+
+testRow('the secondary and all witnesses fail together', {}, async (site) => {
+  const { main, spare, pair, work } = site;
+  // The router is the only witness. Main keeps its clerks, who use another path.
+  await Promise.all([site.cutPower(spare), hostOf(main).setPeerCut(pair.testbed.network.gatewayAddress, true)]);
+  await expectStop(site, []);
+  await site.waitForPage(main, 'the stop', ({ verdict }) => verdict.code === 'main_cut_off');
+  await (site.isSync ? site.allowAsync() : site.press(main, 'sell-anyway'));
+  await work.waitForService(main, []);
+  await Promise.all([site.boot(spare), hostOf(main).setPeerCut(pair.testbed.network.gatewayAddress, false)]);
+  await expectWhole(site, main);
+});
+
 testRow('the secondary loses its network', {}, async (site) => {
   await site.pair.testbed.cutHost(site.spare);
   await expectContinueOrWait(site);

@@ -18,7 +18,7 @@ export async function sessionOf(server: TestServer, asked: Promise<PanelReply<Lo
   const reply = await asked;
   const { token } = await server.panel().expectOk(reply);
   const cookies = [reply.headers['set-cookie'] ?? []].flat();
-  const refreshToken = cookies.map((cookie) => /^proxpanel_refresh_\d+=([^;]+);/.exec(cookie)?.[1]).find(Boolean);
+  const refreshToken = cookies.map((cookie) => /^proxpanel_refresh(?:_\d+)?=([^;]+);/.exec(cookie)?.[1]).find(Boolean);
   if (refreshToken === undefined) throw new Error(`no refresh cookie: ${cookies.join()}`);
   return { token, refreshToken };
 }

@@ -146,13 +146,17 @@ const isolationChoices = (): Record<'isolation_on' | 'isolation_off', Choice> =>
     effects: [
       t`Each server regularly pings its witnesses, or connects to their ports 80 and 443.`,
       t`If all witnesses fail together with main, you have to promote the secondary.`,
+      t`If they fail together with the secondary, main stops selling until you override that.`,
     ],
   },
   isolation_off: {
     title: t`Switch off isolation checks`,
     patch: { isolation_checks: false },
     meaning: t`A secondary then takes over whenever main is silent, also if only its own cable is out.`,
-    effects: [t`When it is back, it replaces a healthy main, and lacks what that one wrote meanwhile.`],
+    effects: [
+      t`When it is back, it replaces a healthy main, and lacks what that one wrote meanwhile.`,
+      t`A main that has lost its network goes on selling, and the next main lacks those sales.`,
+    ],
   },
 });
 

@@ -22,7 +22,7 @@ export function IsolationRows({ status }: { status: ClusterStatus }) {
       <ActRow
         title={t`Isolation checks`}
         anchor="isolation"
-        help={t`A secondary does not take over by itself if it reaches no witness, or if main answers at another address. You can always promote it.`}
+        help={t`A secondary does not take over by itself if it reaches no witness, or if main answers at another address. You can always promote it. A main that reaches neither a witness nor a member stops selling.`}
         act={
           <RowButton opens={isOn ? 'isolation_off' : 'isolation_on'} reasons={reasons}>
             {switchLabel(isOn)}
