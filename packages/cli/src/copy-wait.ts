@@ -19,6 +19,7 @@ import { Fault, nullOnFault } from '@proxpanel/contracts/fault';
 import type { AwaitCopy } from '@proxpanel/panel/import-ports';
 import { actorOfHost } from './cli-environment.ts';
 import { clock } from './clock.ts';
+import type { PanelApi } from './cluster/panel.ts';
 import { createPanelApi } from './panel-api.ts';
 
 /** While the panel's wait lasts, it is asked this often whether it still runs. */
@@ -62,18 +63,16 @@ export function openCopyWait(
       : null;
   const { stateDir } = environment;
   const api = http && createPanelApi({ http, baseUrl: localApiUrl(environment), stateDir, actor: actorOfHost() });
-  let isPanelSilent = false;
+  // Outlasts one wait, or each batch of an import would wait for the panel again.
+  let isPanelHanging = false;
   const awaitCopy: AwaitCopy = async (slackBytes) => {
     if (api === null || !needsCopy(membership)) return true;
-    const byPanel = api.call('awaitCopy', { body: { slack_bytes: slackBytes, is_sale: isSale } }).then(
-      () => true,
-      (error: unknown) => (error instanceof Fault && error.code === 'OUTCOME_UNKNOWN' ? false : nullOnFault(error)),
-    );
-    while (!isPanelSilent && !ending.signal.aborted) {
+    const byPanel = askPanel(api, slackBytes, isSale).finally(() => (isPanelHanging = false));
+    while (!isPanelHanging && !ending.signal.aborted) {
       const answer = await Promise.race([byPanel, clock.sleep(PANEL_CHECK_MS, ending.signal)]);
       if (typeof answer === 'boolean') return answer;
-      isPanelSilent =
-        answer === null || (await api.call('health', { timeoutMs: ANSWER_LIMIT_MS }).catch(nullOnFault)) === null;
+      if (answer === null) break;
+      isPanelHanging = (await api.call('health', { timeoutMs: ANSWER_LIMIT_MS }).catch(nullOnFault)) === null;
     }
     const byItself = waitForCopy(waits, surroundings, slackBytes);
     return (await Promise.race([byPanel, byItself])) ?? byItself;
@@ -94,4 +93,14 @@ export function openCopyWait(
       await http?.close();
     },
   };
+}
+
+/** Resolves with null if the panel gives no answer to this question. */
+async function askPanel(api: PanelApi, slackBytes: number, isSale: boolean): Promise<boolean | null> {
+  try {
+    await api.call('awaitCopy', { body: { slack_bytes: slackBytes, is_sale: isSale } });
+    return true;
+  } catch (error) {
+    return error instanceof Fault && error.code === 'OUTCOME_UNKNOWN' ? false : nullOnFault(error);
+  }
 }

@@ -13,6 +13,7 @@ import {
 import { runClaimMain, type ClaimOptions } from './cluster/claim-main.ts';
 import { runDemote, type DemoteOptions } from './cluster/demote.ts';
 import { runForwardWrites, type ForwardWritesOptions } from './cluster/forward-writes.ts';
+import { runSellAnyway } from './cluster/sell-anyway.ts';
 import { runResume } from './cluster/resume.ts';
 import { runHold, type HoldOptions } from './cluster/hold.ts';
 import { runJoin, type JoinOptions } from './cluster/join.ts';
@@ -150,6 +151,14 @@ program
     await withPanel('confirm-off', (panel) => panel.api.call('confirmMainOff', { body: {} }));
     terminal.say('Until the former main is back, this server resumes by itself after a restart.');
   });
+
+program
+  .command('sell-anyway')
+  .description('let a main that has lost its network sell, although a secondary may take over')
+  .option('--yes', 'do not ask')
+  .action(({ yes = false }: { yes?: boolean }) =>
+    withPanel('sell-anyway', (panel) => runSellAnyway(panel, terminal, yes)),
+  );
 
 program
   .command('claim-main')

@@ -74,7 +74,7 @@ export const EXEMPT_LOOPS: ByReason<string> = {
 
 export const EXEMPT_COMMANDS: ByReason<string> = {
   'It writes only through endpoints.': names(`
-    promote, demote, hold, resume, confirm-off, claim-main, rename, tls, forward-writes, hand-over, setup-main, join, leave, rejoin,
+    promote, demote, hold, resume, confirm-off, claim-main, sell-anyway, rename, tls, forward-writes, hand-over, setup-main, join, leave, rejoin,
     clone-again, dismiss-damage, set-address, install-on-all, backup-done, backup-failed, prefer, schedule, auto-promote`),
   [WRITES_NO_ROW]: names(`
     status, doctor, arbiter-check, backup, restore-notes, old-data, radius, https, undelete-script, setup-list`),

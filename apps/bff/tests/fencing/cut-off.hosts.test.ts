@@ -77,7 +77,9 @@ test('"Sell anyway" lets main sell, and a restart of the panel brings the stop b
   await testbed.cutHost(main);
   await waitForStop(panel);
   const before = readNodeFile(main).membership;
-  await panel.expectOk(panel.post('/api/cluster/sell-anyway', {}));
+  expect((await cli(main, 'status')).stdout).toContain('sell-anyway');
+  expect((await cli(main, 'sell-anyway')).stderr).toContain('may be selling too');
+  expect(await cli(main, 'sell-anyway', '--yes')).toMatchObject({ exitCode: 0 });
   expect((await sell('hadi')).status).toBe(201);
   expect(readNodeFile(main).membership).toEqual(before);
   await main.bff.restart();

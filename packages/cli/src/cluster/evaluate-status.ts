@@ -88,8 +88,10 @@ function mainsNext({ status, panelRuns }: StatusFacts): string {
   if (database.state === 'down' || database.state === 'starting') {
     return 'Start PostgreSQL here; if this host is lost, promote the secondary on its own host.';
   }
-  if (database.state === 'writable') return status.writes.sentence;
   const { commands } = status.server;
+  if (status.verdict.act?.code === 'sell_anyway')
+    return `Repair this server's network. If the secondary is off, run: ${panelCommand(commands, 'sell-anyway')}`;
+  if (database.state === 'writable') return status.writes.sentence;
   const promote = panelCommand(commands, 'promote');
   if (!panelRuns) {
     return `This main waits, read-only. Start the panel, which asks whether it is still main (${commands.restart_panel}), or run: ${promote}`;

@@ -101,7 +101,7 @@ async function importFile(
     onProgress: createProgressPrinter(),
   };
   const readOnlySentence = 'This server is read-only. Import on the main server.';
-  const work = { environment, program: 'proxpanel-cluster import', readOnlySentence };
+  const work = { environment, program: 'proxpanel-cluster import', readOnlySentence, isNoSale: flags.dryRun === true };
   return withDatabase(work, async ({ panel }, { awaitCopy }) => {
     const deps = {
       imports: createImportStore(panel),

@@ -19,7 +19,12 @@ export function parseInvoiceNumber(text: string): number {
 export async function runNextInvoice(environment: Environment, terminal: Terminal, wanted?: number): Promise<void> {
   const actor = actorOfHost();
   const readOnlySentence = 'This server is read-only. Run this on main.';
-  const work = { environment, program: 'proxpanel-cluster next-invoice', readOnlySentence };
+  const work = {
+    environment,
+    program: 'proxpanel-cluster next-invoice',
+    readOnlySentence,
+    isNoSale: wanted === undefined,
+  };
   const next = await withDatabase(work, async ({ cluster }, copyWait) => {
     if (wanted !== undefined) {
       await raiseNextInvoiceId(cluster, wanted, actor);

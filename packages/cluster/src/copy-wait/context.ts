@@ -40,8 +40,8 @@ export interface CopyWaits {
   readonly waiters: Set<Waiter>;
   isPolling: boolean;
   polledMs: SteadyMs;
-  /** By PostgreSQL's last answer. */
-  nobodyStreams: boolean;
+  /** Since when PostgreSQL has said that no member streams. null: its last answer did not. */
+  unfollowedMs: SteadyMs | null;
   /** The best secondary's last position, and when it was first seen. */
   progress: { readonly lsn: bigint; readonly atMs: SteadyMs } | null;
   /**
@@ -62,7 +62,7 @@ export function createCopyWaits(): CopyWaits {
     waiters: new Set(),
     isPolling: false,
     polledMs: -Infinity,
-    nobodyStreams: false,
+    unfollowedMs: null,
     progress: null,
     state: 'unproved',
     changedMs: -Infinity,
@@ -75,6 +75,9 @@ export function createCopyWaits(): CopyWaits {
 interface CutOffMemory {
   /** By node id: when WAL last flowed to that member. */
   streamedMs: Map<number, BootMs>;
+  /** When main last asked its witnesses out of turn, and when it began the last such question that one has answered. */
+  askedMs: BootMs;
+  witnessedMs: BootMs;
   /** null: main sells. */
   stop: SalesStop | null;
   /** When an admin told main to sell anyway. null: nobody has since a member last answered. */
@@ -82,7 +85,7 @@ interface CutOffMemory {
 }
 
 export function createCutOffMemory(): CutOffMemory {
-  return { streamedMs: new Map(), stop: null, overriddenMs: null };
+  return { streamedMs: new Map(), askedMs: -Infinity, witnessedMs: -Infinity, stop: null, overriddenMs: null };
 }
 
 export interface CopyWaitMemory {

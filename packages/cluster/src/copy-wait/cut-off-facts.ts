@@ -36,25 +36,31 @@ export function readCutOffFacts(context: CopyWaitContext, membership: Membership
   return {
     mayBeReplaced:
       memory.cutOff.overriddenMs === null &&
-      knownWitnesses(membership).length > 0 &&
+      // Witnesses that an admin chooses during a stop become known only after it.
+      (memory.cutOff.stop !== null || knownWitnesses(membership).length > 0) &&
       findSuccessors(context, membership).some((successor) => pausedUntilMs(successor) <= clock.nowMs()),
     lostTouchMs: lostTouchMs(context, membership),
-    witnessedMs: answeredMs ?? -Infinity,
+    witnessedMs: Math.max(answeredMs ?? -Infinity, memory.cutOff.witnessedMs),
     isIsolated: isolatedSinceMs !== null,
     members: otherPeers(membership).map(({ node_id: nodeId }) => touchOf(context, membership, nodeId)),
   };
 }
 
-/** A cut ends the WAL senders only after their time-out. A write that gets no further shows it sooner. */
-function lostTouchMs(context: CopyWaitContext, membership: Membership): number | null {
+/**
+ * Returns the time of the earliest sign that no WAL gets through. A cut ends the WAL senders only after their time-out. A write that
+ * waits shows it sooner, and its polls also see first that the senders have ended.
+ */
+export function lostTouchMs(context: CopyWaitContext, membership: Membership): number | null {
   const { cutOff, copyWaits } = context.memory;
+  const signsMs: number[] = [];
   if (!otherPeers(membership).some(({ node_id: id }) => streamsTo(context, id)))
-    return Math.max(context.own.startedMs, ...cutOff.streamedMs.values());
-  const stalledMs = stalledForMs(copyWaits, context.clock.steadyMs());
-  if (stalledMs === null) return null;
-  // The wait asks PostgreSQL more often, so it sees first that the senders have ended.
-  const doubtedMs = copyWaits.nobodyStreams ? stalledMs : stalledMs - DOUBT_AFTER_MS;
-  return doubtedMs < 0 ? null : bootMs(context) - doubtedMs;
+    signsMs.push(Math.max(context.own.startedMs, ...cutOff.streamedMs.values()));
+  const steadyMs = context.clock.steadyMs();
+  const stalledMs = stalledForMs(copyWaits, steadyMs);
+  if (stalledMs !== null && stalledMs >= DOUBT_AFTER_MS) signsMs.push(bootMs(context) - stalledMs + DOUBT_AFTER_MS);
+  if (stalledMs !== null && copyWaits.unfollowedMs !== null)
+    signsMs.push(bootMs(context) - Math.min(stalledMs, steadyMs - copyWaits.unfollowedMs));
+  return signsMs.length === 0 ? null : Math.min(...signsMs);
 }
 
 function touchOf(context: CopyWaitContext, membership: Membership, nodeId: number): MemberTouch {
@@ -88,10 +94,10 @@ export function awaitsNetwork(context: CopyWaitContext): boolean {
   return isolation.isSearching || (stalledForMs(copyWaits, context.clock.steadyMs()) ?? 0) < WAIT_LIMIT_MS;
 }
 
-/** Returns whether main needs the witnesses' next round at once. */
+/** Returns whether main must find out at once if it has a network. */
 export function isInDoubt(context: CopyWaitContext): boolean {
   const membership = checkingMain(context);
-  if (membership === null) return false;
+  if (membership === null || lostTouchMs(context, membership) === null) return false;
   const facts = readCutOffFacts(context, membership);
   return !facts.isIsolated && !hasShownNetwork(facts);
 }

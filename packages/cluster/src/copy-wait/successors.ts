@@ -22,7 +22,7 @@ export function findSuccessors(context: CopyWaitContext, membership: Membership)
     const reply = context.memory.probes.get(nodeId)?.reply;
     if (reply?.is_staying_up === false) return [];
     // A pause that an admin sets on main during a cut does not reach the secondary. So both must know of it.
-    const ownMs = pausedHereUntilMs(membership, nodeId);
+    const ownMs = pausedHereUntilMs(context, membership, nodeId);
     const toldMs = pausedThereUntilMs(context, nodeId) ?? (saved === undefined ? ownMs : pausedUntilMs(saved));
     const untilMs = Math.min(ownMs, toldMs);
     if (untilMs === Infinity) return [];
@@ -47,17 +47,17 @@ function lastConnectedMs(context: CopyWaitContext, membership: Membership): numb
 }
 
 /** Infinity: the member does not take over by itself at all. */
-function pausedHereUntilMs(membership: Membership, nodeId: number): WallMs {
+function pausedHereUntilMs({ clock }: CopyWaitContext, membership: Membership, nodeId: number): WallMs {
   const isOff = !membership.settings.auto_failover || membership.placement?.manual_only_node_ids.includes(nodeId);
-  return isOff === true ? Infinity : pausesEndMs(pausesOf(membership));
+  return isOff === true ? Infinity : pausesEndMs(pausesOf(membership), clock.nowMs());
 }
 
 /** The same, by the member's last reply. null: it has given none as a secondary since this panel's start. */
-function pausedThereUntilMs({ memory }: CopyWaitContext, nodeId: number): WallMs | null {
+function pausedThereUntilMs({ clock, memory }: CopyWaitContext, nodeId: number): WallMs | null {
   const reply = memory.probes.get(nodeId)?.reply;
   if (reply?.blocks === undefined) return null;
   const isOff = reply.blocks.automatic.some(({ code }) => code === 'switched_off' || code === 'manual_only');
-  return isOff ? Infinity : pausesEndMs(pausesOf(reply));
+  return isOff ? Infinity : pausesEndMs(pausesOf(reply), clock.nowMs());
 }
 
 /**

@@ -80,7 +80,7 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
   const membership = surroundings.membership();
   if (membership === null) return settle(waits, asking, true);
   const copied = typeof reading === 'string' ? undefined : copiedLsn(membership, reading.senders);
-  waits.nobodyStreams = copied === null;
+  waits.unfollowedMs = copied === null ? (waits.unfollowedMs ?? askedMs) : null;
   if (typeof reading !== 'string') {
     for (const waiter of asking) waiter.lsn ??= reading.flushLsn - waiter.slackBytes;
     noteCatchUp(
@@ -111,7 +111,8 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
 function givesUp(waits: CopyWaits, oldest: Waiter | undefined, nowMs: SteadyMs): boolean {
   if (oldest === undefined) return false;
   const stalledMs = stalledForMs(waits, nowMs) ?? 0;
-  return waits.nobodyStreams || stalledMs >= STALL_LIMIT_MS || nowMs - oldest.sinceMs >= WAIT_LIMIT_MS;
+  const nobodyStreams = waits.unfollowedMs !== null;
+  return nobodyStreams || stalledMs >= STALL_LIMIT_MS || nowMs - oldest.sinceMs >= WAIT_LIMIT_MS;
 }
 
 /** Returns for how long the oldest write has waited without progress. null: none waits. */

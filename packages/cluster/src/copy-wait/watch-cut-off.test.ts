@@ -10,9 +10,10 @@ import { peerOf } from '../testing/node-file.ts';
 import { mainsPositions, senderOfNode, WELL } from '../testing/seen-cluster.ts';
 import { arbiterWith } from '../testing/secondary-in-memory.ts';
 import { aServerInMemory } from '../testing/server-in-memory.ts';
+import { askAnyWitness } from './ask-any-witness.ts';
 import { awaitCopy, awaitCopyUnlessCutOff } from './await-copy.ts';
 import { isCutOff } from './cut-off-facts.ts';
-import { saveSuccessors } from './successors.ts';
+import { findSuccessors, saveSuccessors } from './successors.ts';
 import { sellAnyway, watchCutOff } from './watch-cut-off.ts';
 
 const MINUTE_MS = 60_000;
@@ -148,6 +149,8 @@ test('a stop outlasts a pause on main alone, and a restart of the panel hours la
   await main.save();
   await main.restart('panel');
   expect(main.cut()).toBe(true);
+  main.clock.pass(60 * MINUTE_MS);
+  expect([main.witness(true), main.probe(null), main.witness(false)]).toEqual([true, false, true]);
 });
 
 test('the secondaries of an earlier term do not stop a new main', async () => {
@@ -221,6 +224,41 @@ test.each(['witness', 'member'])('an answer of a %s lets main go on alone after 
   void (who === 'witness' ? main.witness(true) : main.probe({}));
   await main.clock.runFor(3_700);
   expect(sale).toEqual({ isSaved: true });
+});
+
+test('the first witness that answers is enough, and the end of the WAL sender does not make main ask again', async () => {
+  await using main = await aMain({ witnesses: ['192.0.2.201', WITNESS] });
+  const asked: string[] = [];
+  const answering = ([address = '']: string[]) => {
+    asked.push(address);
+    return address === WITNESS ? Promise.resolve([address]) : new Promise(() => undefined);
+  };
+  const ask = () => void askAnyWitness({ ...main.context, network: { answering } } as never, main.context.ending);
+  const sale = sell(main);
+  await main.clock.runFor(1_100);
+  ask();
+  await main.clock.runFor(2_000);
+  main.streams(true);
+  main.streams(false);
+  ask();
+  await main.clock.runFor(100);
+  expect([sale, asked]).toEqual([{ isSaved: true }, ['192.0.2.201', WITNESS]]);
+});
+
+test('other witnesses that an admin chooses during a stop do not end it', async () => {
+  await using main = await aMain();
+  main.cut();
+  await main.change({ settings: { ...settings, witness_addresses: ['192.0.2.7'] } });
+  expect([main.look(), main.probe(null)]).toEqual([true, true]);
+});
+
+test('a failover that lies hours in the future is no pause', async () => {
+  await using main = await aMain();
+  const last = { at: new Date(main.clock.nowMs() + 120 * MINUTE_MS).toISOString(), acknowledged: false };
+  main.probe({ last_failover: last });
+  const { membership } = main.context.nodeFile.get();
+  const successors = findSuccessors(main.context, { ...membership, last_failover: last } as never);
+  expect(successors).toEqual([{ node_id: 2, paused_until: null }]);
 });
 
 test.each([

@@ -9,6 +9,7 @@ import { bootMs, contactWith } from '../state/peer-contact.ts';
 import { recordEvent, type EventInput } from '../state/record-event.ts';
 import { createCutOffMemory, type CopyWaitContext } from './context.ts';
 import { checkingMain, isCutOff, readCutOffFacts, streamsTo } from './cut-off-facts.ts';
+import { findSuccessors } from './successors.ts';
 
 export function watchCutOff(context: CopyWaitContext): void {
   const { memory, database } = context;
@@ -20,7 +21,8 @@ export function watchCutOff(context: CopyWaitContext): void {
   }
   noteMembers(context, membership);
   const before = memory.cutOff.stop;
-  if (before === null && database.view().state !== 'writable') return;
+  const mayBegin = memory.isolation.reachability.isolatedSinceMs !== null && database.view().state === 'writable';
+  if (before === null && !mayBegin) return;
   const stop = nextStop(before, readCutOffFacts(context, membership), bootMs(context));
   if (stop === null) {
     if (before !== null) resume(context, 'system', say('Main sells again: it has found no other main.'));
@@ -74,9 +76,13 @@ function resume(context: CopyWaitContext, actor: string, message: EventInput['me
   const { cutOff } = context.memory;
   const nowMs = bootMs(context);
   const durationMs = nowMs - (cutOff.stop?.sinceMs ?? nowMs);
-  cutOff.stop = null;
+  const membership = checkingMain(context);
   // A member that is still silent may have taken over meanwhile, so the time of the stop does not make it harmless.
-  for (const [nodeId, atMs] of cutOff.streamedMs) cutOff.streamedMs.set(nodeId, Math.min(nowMs, atMs + durationMs));
+  for (const { node_id: nodeId } of membership === null ? [] : findSuccessors(context, membership)) {
+    const streamedMs = cutOff.streamedMs.get(nodeId) ?? context.own.startedMs;
+    cutOff.streamedMs.set(nodeId, Math.min(nowMs, streamedMs + durationMs));
+  }
+  cutOff.stop = null;
   const severity = cutOff.overriddenMs === null ? 'info' : 'warning';
   record(context, { type: 'sales_resumed', actor, severity, message, details: { duration_ms: durationMs } });
 }

@@ -1,4 +1,6 @@
 /** The loops of the isolation checks (docs/safety.md#isolation). They look each second whether a round is due. */
+import { logIfDefect } from '@proxpanel/contracts/defect';
+import { askAnyWitness } from '../copy-wait/ask-any-witness.ts';
 import { isInDoubt } from '../copy-wait/cut-off-facts.ts';
 import { saveSuccessors } from '../copy-wait/successors.ts';
 import { watchCutOff } from '../copy-wait/watch-cut-off.ts';
@@ -29,13 +31,18 @@ export function checkOtherPaths(context: ClusterContext, signal: AbortSignal): P
 
 /** Waits for no call, because a round of silent witnesses takes seconds. */
 export function createCutOffTask(context: ClusterContext, _: unknown, wake: Wake): Task {
-  let wasAsking = false;
+  let neededProbe = false;
   return {
-    tick() {
+    tick(signal) {
       watchCutOff(context);
-      const isAsking = isInDoubt(context) || context.memory.cutOff.stop?.backMs != null;
-      if (isAsking && !wasAsking) ['witnesses', 'urgent probe'].forEach(wake);
-      wasAsking = isAsking;
+      const isDoubtful = isInDoubt(context);
+      if (isDoubtful)
+        askAnyWitness(context, signal).catch((error: unknown) =>
+          logIfDefect(context.log, error, 'asking the witnesses failed'),
+        );
+      const needsProbe = isDoubtful || context.memory.cutOff.stop?.backMs != null;
+      if (needsProbe && !neededProbe) wake('urgent probe');
+      neededProbe = needsProbe;
       return Promise.resolve();
     },
   };

@@ -174,7 +174,7 @@ export const LOOPS: readonly Loop[] = [
   // Both look whether a round is due.
   { name: 'witnesses', intervalMs: 1_000, tick: checkWitnesses, runsIf: mayCheckIsolation },
   { name: 'other paths', intervalMs: 1_000, tick: checkOtherPaths, runsIf: mayCheckIsolation },
-  // Short on main, because replies wait for the round that it starts.
+  // Short on main, because replies wait for the calls that it starts.
   {
     name: 'cut off',
     intervalMs: ({ nodeFile }) => (notMain(nodeFile.get().membership) ? 1_000 : 100),

@@ -12,8 +12,17 @@ import { hearFormerMainsReply } from './hear-former-main.ts';
 import { handleTerm } from './meet-term.ts';
 import { PROBE_TIMEOUT_MS } from './probe-peers.ts';
 
-/** The blockers that outlast the next round of calls. */
-const LASTING_BLOCKERS: readonly string[] = ['no_witness', 'switched_off', 'hold', 'flapping', 'manual_only'];
+/** These blockers need WAL or an admin to end, or main's silence is counted anew afterwards. */
+const LASTING_BLOCKERS: readonly string[] = [
+  'no_witness',
+  'switched_off',
+  'hold',
+  'flapping',
+  'manual_only',
+  'diverged',
+  'lag',
+  'versions_differ',
+];
 
 /** One round of calls to a member. Each reply is signed for its own request, so none can be old. */
 export async function probeOtherPaths(

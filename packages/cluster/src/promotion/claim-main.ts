@@ -8,6 +8,7 @@ import type { Reason } from '@proxpanel/contracts/primitives';
 import { logIfDefect } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { inTurn, say, bytesInWords } from '@proxpanel/contracts/messages/say';
+import { overrideStop } from '../copy-wait/watch-cut-off.ts';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { askPromises } from '../lease/promises.ts';
 import type { PromotionContext } from './context.ts';
@@ -113,6 +114,7 @@ export async function claimMain(
     const sentence = `${denied} Promote that server, or have this one repaired, instead.`;
     refuse([{ code: 'denied', sentence }]);
   }
+  overrideStop(context, actor);
   const { operation } = context.memory;
   // Equivalent mutant (ConditionalExpression 3): Only an operation that runs can wait for a candidate. The condition is
   // there for the compiler.

@@ -9,7 +9,6 @@ import { survivorWaitMs } from '@proxpanel/failover/decision/survivor';
 import { PLANS, stepNames } from '@proxpanel/failover/operations/plans';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Phrase } from '@proxpanel/contracts/messages/say';
-import { overrideStop } from '../copy-wait/watch-cut-off.ts';
 import { askConfirmation } from '../lease/ask-confirmation.ts';
 import { observeForDecision } from '../observing/observe-for-decision.ts';
 import { observeReplication } from '../observing/observe-replication.ts';
@@ -73,10 +72,8 @@ export function resumeRun(claimed: boolean): PlanRun<PromotionContext> {
   };
 }
 
-const claimedMain: RunStep<PromotionContext> = (context, { actor }) => {
-  overrideStop(context, actor);
-  return Promise.resolve({ detail: say('{actor} says that this is the only main.', { actor }) });
-};
+const claimedMain: RunStep<PromotionContext> = (_context, operation) =>
+  Promise.resolve({ detail: say('{actor} says that this is the only main.', { actor: operation.actor }) });
 
 /**
  * Checks again, directly before pg_promote, that this server is still main. The panel's loop may have decided with answers

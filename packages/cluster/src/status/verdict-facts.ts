@@ -311,7 +311,7 @@ function takeOverFacts(context: StatusContext, membership: Membership): TakeOver
   const codes = findOffOrPaused(membership, nowMs).map(({ code }) => code);
   const isHeld = hold !== null && codes.includes('hold');
   const isUnseen = codes.includes('flapping');
-  const resumesMs = isHeld || isUnseen ? pausesEndMs(pausesOf(membership)) : 0;
+  const resumesMs = isHeld || isUnseen ? pausesEndMs(pausesOf(membership), nowMs) : 0;
   return {
     blockers,
     manualSyncStandby: settings.durability === 'sync' ? manual?.display_name : undefined,

@@ -40,12 +40,10 @@ export function whyOffOrPaused(
   return reasons;
 }
 
-/** Returns when the last pause ends or has ended, by the wall clock. -Infinity: there is none. */
-export function pausesEndMs({ hold, lastFailover: last }: Pauses): number {
-  return Math.max(
-    hold?.wallUntilMs ?? -Infinity,
-    last?.acknowledged === false ? last.wallAtMs + FLAP_WINDOW_MS : -Infinity,
-  );
+/** Returns when the pauses end, by the wall clock. A time in the past, or -Infinity: none is in force. */
+export function pausesEndMs({ hold, lastFailover: last }: Pauses, wallMs: number): number {
+  const calmMs = last !== null && isFlapping(last, wallMs) ? last.wallAtMs + FLAP_WINDOW_MS : -Infinity;
+  return Math.max(hold?.wallUntilMs ?? -Infinity, calmMs);
 }
 
 /** The part of `whyOffOrPaused` that needs no clock. */

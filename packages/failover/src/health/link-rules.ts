@@ -12,7 +12,8 @@ export const ROW_OF_CUT_OFF_MAIN: VerdictRow = row({
   node: 'main',
   level: 'act_now',
   topic: 'main',
-  act: 'sell_anyway',
+  // Commits that wait for a standby would hang after the override. "Allow async" ends both.
+  act: ({ durability }) => (durability === 'stalled' ? 'allow_async' : 'sell_anyway'),
   when: ({ isCutOff, mainsDatabase, self, copies }) =>
     isCutOff === true && mainsDatabase === 'writable' ? { self, others: copies.map(({ name }) => name) } : null,
   words: (params) => [
