@@ -76,6 +76,7 @@ export function doingOf(
   if (silent) return { kind: 'unknown', words: node.absence ?? t`Unknown: dead, or only cut off` };
   if (node.mainsVerdict === 'commits_hang') return { kind: 'hangs', words: t`Commits hang` };
   if (node.mainsVerdict === 'cannot_save') return { kind: 'hangs', words: t`Cannot save` };
+  if (node.mainsVerdict === 'main_cut_off') return { kind: 'shut', words: t`Sales stopped` };
   if (isBesideMain(node)) return { kind: 'writes_too', words: t`Takes writes, but must not` };
   if (node.takes_writes === true) return { kind: 'writes', words: t`Takes writes` };
   if (node.takes_writes === null) return { kind: 'unknown', words: t`Unknown` };

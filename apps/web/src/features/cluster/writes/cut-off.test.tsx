@@ -22,6 +22,8 @@ test('"Sell anyway" warns of a second seller, and needs no typed name', async ()
   isCutOff();
   server.use(http.post('/api/cluster/sell-anyway', () => HttpResponse.json({ ok: ++calls > 0 })));
   const user = openPanel('/settings/cluster');
+  await screen.findByText('Sales stopped');
+  expect(screen.queryByText('Takes writes')).toBeNull();
   await user.click(await button('Sell anyway…'));
   const dialog = within(await screen.findByRole('dialog'));
   expect(dialog.getByText(/The secondary may be selling too/)).toBeTruthy();
