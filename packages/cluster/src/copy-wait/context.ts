@@ -73,8 +73,10 @@ export function createCopyWaits(): CopyWaits {
 
 /** On a main that makes the isolation checks (docs/safety.md#cut-off). */
 interface CutOffMemory {
-  /** By node id: when WAL last flowed to that member. */
+  /** By node id: when WAL last flowed to that member, plus the length of each stop since. */
   streamedMs: Map<number, BootMs>;
+  /** When WAL last flowed to any member. */
+  lastStreamMs: BootMs;
   /** When main last asked its witnesses out of turn, and when it began the last such question that one has answered. */
   askedMs: BootMs;
   witnessedMs: BootMs;
@@ -85,7 +87,14 @@ interface CutOffMemory {
 }
 
 export function createCutOffMemory(): CutOffMemory {
-  return { streamedMs: new Map(), askedMs: -Infinity, witnessedMs: -Infinity, stop: null, overriddenMs: null };
+  return {
+    streamedMs: new Map(),
+    lastStreamMs: -Infinity,
+    askedMs: -Infinity,
+    witnessedMs: -Infinity,
+    stop: null,
+    overriddenMs: null,
+  };
 }
 
 export interface CopyWaitMemory {

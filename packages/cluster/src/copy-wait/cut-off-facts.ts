@@ -54,7 +54,7 @@ export function lostTouchMs(context: CopyWaitContext, membership: Membership): n
   const { cutOff, copyWaits } = context.memory;
   const signsMs: number[] = [];
   if (!otherPeers(membership).some(({ node_id: id }) => streamsTo(context, id)))
-    signsMs.push(Math.max(context.own.startedMs, ...cutOff.streamedMs.values()));
+    signsMs.push(Math.max(context.own.startedMs, cutOff.lastStreamMs));
   const steadyMs = context.clock.steadyMs();
   const stalledMs = stalledForMs(copyWaits, steadyMs);
   if (stalledMs !== null && stalledMs >= DOUBT_AFTER_MS) signsMs.push(bootMs(context) - stalledMs + DOUBT_AFTER_MS);

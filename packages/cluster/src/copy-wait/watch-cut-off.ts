@@ -40,7 +40,10 @@ function noteMembers(context: CopyWaitContext, membership: Membership): void {
   const { cutOff } = context.memory;
   for (const { node_id: nodeId } of otherPeers(membership)) {
     const streams = streamsTo(context, nodeId);
-    if (streams) cutOff.streamedMs.set(nodeId, bootMs(context));
+    if (streams) {
+      cutOff.lastStreamMs = bootMs(context);
+      cutOff.streamedMs.set(nodeId, cutOff.lastStreamMs);
+    }
     const heardMs = contactWith(context, nodeId).heardMs ?? -Infinity;
     if (streams || heardMs > (cutOff.overriddenMs ?? Infinity)) cutOff.overriddenMs = null;
   }
