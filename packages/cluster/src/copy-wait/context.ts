@@ -40,6 +40,9 @@ export interface CopyWaits {
   readonly waiters: Set<Waiter>;
   isPolling: boolean;
   polledMs: SteadyMs;
+  /** When the last poll ended, and when one last did so after a long gap. */
+  readMs: SteadyMs;
+  awakeSinceMs: SteadyMs;
   /** Since when PostgreSQL has said that no member streams. null: its last answer did not. */
   unfollowedMs: SteadyMs | null;
   /** The best secondary's last position, and when it was first seen. */
@@ -62,6 +65,8 @@ export function createCopyWaits(): CopyWaits {
     waiters: new Set(),
     isPolling: false,
     polledMs: -Infinity,
+    readMs: -Infinity,
+    awakeSinceMs: -Infinity,
     unfollowedMs: null,
     progress: null,
     state: 'unproved',

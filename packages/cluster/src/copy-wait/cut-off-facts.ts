@@ -1,5 +1,5 @@
 /** Reads from memory whether this main is cut off, or may be (docs/safety.md#cut-off). */
-import { hasShownNetwork, type CutOffFacts, type MemberTouch } from '@proxpanel/failover/decision/cut-off';
+import { hasShownNetwork, nextStop, type CutOffFacts, type MemberTouch } from '@proxpanel/failover/decision/cut-off';
 import { checksIsolation } from '../observing/isolation-facts.ts';
 import { senderOf } from '../observing/observe-replication.ts';
 import { knownWitnesses } from '../observing/witness-addresses.ts';
@@ -88,10 +88,17 @@ function deniesRole({ memory }: CopyWaitContext, { term, node_id: ownId }: Membe
 /** Returns whether a reply that no secondary has confirmed must wait on, until main knows whether it is cut off. */
 export function awaitsNetwork(context: CopyWaitContext): boolean {
   const membership = checkingMain(context);
-  if (membership === null || hasShownNetwork(readCutOffFacts(context, membership))) return false;
+  if (membership === null) return false;
+  const facts = readCutOffFacts(context, membership);
+  if (hasShownNetwork(facts)) return false;
+  // The checks have their result, and the next tick stops the sales.
+  if (nextStop(null, facts, bootMs(context)) !== null) return true;
   // Hundreds of routers take long to ask. Any other delay is a fault of the checks, which must not stop the sales.
   const { copyWaits, isolation } = context.memory;
-  return isolation.isSearching || (stalledForMs(copyWaits, context.clock.steadyMs()) ?? 0) < WAIT_LIMIT_MS;
+  const nowMs = context.clock.steadyMs();
+  // While the panel hung, the checks could not run either.
+  const waitedMs = Math.min(stalledForMs(copyWaits, nowMs) ?? 0, nowMs - copyWaits.awakeSinceMs);
+  return isolation.isSearching || waitedMs < WAIT_LIMIT_MS;
 }
 
 /** Returns whether main must find out at once if it has a network. */

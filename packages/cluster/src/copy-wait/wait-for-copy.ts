@@ -17,6 +17,8 @@ const UNKNOWN_AFTER_MS = 60_000;
 /** Under load, several writes share a poll. With a shorter pause, the polls would slow them down. */
 const MIN_PAUSE_MS = 4;
 const MAX_PAUSE_MS = 50;
+/** After a longer gap between two polls, nothing has waited or the panel has hung. */
+const HANG_MS = 3_000;
 /** The pause grows with the oldest waiter's age, so that it lengthens a wait by at most this share. */
 const PAUSE_SHARE = 1 / 12;
 
@@ -75,6 +77,9 @@ async function poll(waits: CopyWaits, surroundings: Surroundings): Promise<void>
   const asking = [...waits.waiters];
   const askedMs = (waits.polledMs = surroundings.clock.steadyMs());
   const reading = await surroundings.read();
+  const readMs = surroundings.clock.steadyMs();
+  if (readMs - waits.readMs > HANG_MS) waits.awakeSinceMs = readMs;
+  waits.readMs = readMs;
   const role = surroundings.roleAfter(reading);
   if (role === 'handed_over' || role === 'gone') return settle(waits, asking, role === 'handed_over');
   const membership = surroundings.membership();
