@@ -106,7 +106,9 @@ export function isInDoubt(context: CopyWaitContext): boolean {
   const membership = checkingMain(context);
   if (membership === null || lostTouchMs(context, membership) === null) return false;
   const facts = readCutOffFacts(context, membership);
-  return !facts.isIsolated && !hasShownNetwork(facts);
+  // The witnesses may have returned since a round that failed earlier.
+  const hasAsked = (context.memory.isolation.lastRoundMs ?? -Infinity) >= (facts.lostTouchMs ?? Infinity);
+  return !(facts.isIsolated && hasAsked) && !hasShownNetwork(facts);
 }
 
 /** Returns whether main should hear at once of a member that returns: it may have taken over. */
