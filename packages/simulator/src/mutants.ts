@@ -1,5 +1,6 @@
 /** Mutants in the product: each takes one safety rule (docs/safety.md) out of the code, and the simulator must notice it. */
 import { cluster, failover, model, type Mutant } from './mutant.ts';
+import { MUTANTS_OF_CUT_OFF } from './mutants-of-cut-off.ts';
 import { MUTANTS_OF_GOING_BACK } from './mutants-of-going-back.ts';
 import { MUTANTS_OF_HISTORIES } from './mutants-of-histories.ts';
 import { MUTANTS_OF_LIFECYCLE } from './mutants-of-lifecycle.ts';
@@ -24,6 +25,7 @@ export const MUTANTS: Readonly<Record<string, Mutant>> = {
   ...MUTANTS_OF_UPKEEP,
   ...MUTANTS_OF_ROOM,
   ...MUTANTS_OF_SALES,
+  ...MUTANTS_OF_CUT_OFF,
   ...MUTANTS_OF_LOST_ROWS,
   ...MUTANTS_OF_GOING_BACK,
   hand_out_waits: {

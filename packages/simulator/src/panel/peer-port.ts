@@ -7,7 +7,9 @@ import { formerSecrets } from '@proxpanel/cluster/ports/cluster-secrets';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import type { PeerAuthPort, PeerCallOptions, PeerPort, PeerTarget } from '@proxpanel/cluster/ports/peer-ports';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import type { PeerStatusReply } from '@proxpanel/contracts/cluster/peer';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { noteMember, noteOtherPath, noteProbe } from '../sales/heard.ts';
 import { notePromise } from '../sales/sale.ts';
 import type { Network } from '../world/network.ts';
 import { isUnreachable, otherAddressOf, sourceAddressOf } from '../world/surroundings.ts';
@@ -36,12 +38,24 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
     const { receiver, network } = routeTo(world, apiUrl);
     const answer = (settle: () => void): void =>
       network.send(receiver?.id ?? 0, server.id, () => process.after(0, settle));
+    const noteArrival = (at: PanelProcess): void => {
+      if (network === world.network) noteMember(at, world.time.nowMs);
+    };
+    const askedMs = world.time.nowMs;
+    const noteEnd = (reply: unknown): void => {
+      if (reply !== null) noteArrival(process);
+      if (name !== 'peerStatus') return;
+      const note = network === world.network ? noteProbe : noteOtherPath;
+      const probe = { askedMs, reply: reply as PeerStatusReply | null };
+      note(process, ownerOf(world, apiUrl)?.id ?? 0, probe, world.time.nowMs);
+    };
+    void promise.then(noteEnd, () => noteEnd(null));
     let hasArrived = false;
     const arrive = (): void => {
       if (receiver?.machine.state !== 'running' || (hasArrived && ONLY_ONCE.has(name))) return;
       hasArrived = true;
       if (receiver.panel === null) answer(() => reject(refused(apiUrl)));
-      else deliver(receiver.panel, sent, { answer, resolve, reject });
+      else deliver(receiver.panel, sent, { answer, resolve, reject, noteArrival });
     };
     if (receiver !== undefined) process.send(() => network.send(server.id, receiver.id, arrive));
     return promise.finally(() => {
@@ -72,28 +86,31 @@ export function createPeerPort(world: World, server: Server, process: PanelProce
   };
 }
 
+function ownerOf({ servers }: World, url: string): Server | undefined {
+  return servers.find((each) => url === `http://${each.address}` || url === `http://${otherAddressOf(each)}`);
+}
+
 function routeTo(world: World, url: string): { receiver: Server | undefined; network: Network } {
-  const { servers, network, surroundings } = world;
-  const receiver = servers.find(({ address }) => url === `http://${address}`);
-  if (receiver !== undefined) return { receiver: isUnreachable(world, receiver) ? undefined : receiver, network };
-  return {
-    receiver: servers.find((each) => url === `http://${otherAddressOf(each)}`),
-    network: surroundings.otherPath,
-  };
+  const receiver = ownerOf(world, url);
+  if (receiver === undefined || url !== `http://${receiver.address}`)
+    return { receiver, network: world.surroundings.otherPath };
+  return { receiver: isUnreachable(world, receiver) ? undefined : receiver, network: world.network };
 }
 
 interface Waiting {
   readonly answer: (settle: () => void) => void;
   readonly resolve: (reply: unknown) => void;
   readonly reject: (error: Error) => void;
+  readonly noteArrival: (at: PanelProcess) => void;
 }
 
 function deliver(
   { process, context, answer: answerCall }: Panel,
   sent: Sent,
-  { answer, resolve, reject }: Waiting,
+  { answer, resolve, reject, noteArrival }: Waiting,
 ): void {
   process.after(0, () => {
+    noteArrival(process);
     answerCall(sent).then(
       (reply) => answer(() => resolve(reply)),
       // Over the wire come the code and the sentence, not the error itself.

@@ -3,8 +3,11 @@ import type { Membership } from '@proxpanel/cluster/ports/node-file';
 import { otherPeers } from '@proxpanel/cluster/state/membership';
 import { membershipOf } from '../world/read-membership.ts';
 import { serverOf, undisturbedSinceMs, type Panel, type Server, type World } from '../world/world.ts';
+import { SAMPLING_MS } from './margins.ts';
+import { hasShownNetwork } from './network-sign.ts';
 import { tillOf, type Sale, type Till } from './sale.ts';
-import { asyncMembershipOf, SAMPLING_MS } from './watch-till.ts';
+import { asyncMembershipOf } from './watch-till.ts';
+import { uplinkOf } from './watch-uplink.ts';
 
 /** From docs/safety.md: a main that can neither reach a secondary nor prove its role says "unknown" after this time. */
 export const UNKNOWN_AFTER_MS = 60_000;
@@ -22,7 +25,9 @@ export function checkAnswer(world: World, server: Server, panel: Panel, sale: Sa
   }
   // Main gives up on all sales at once, and answers them in any order. The oldest may have a copy of which main has not heard.
   const open = [sale, ...till.waiting];
-  const beginsAlone = open.some((each) => each.mayGiveUp && hasProvedRole(world, till, membership, each));
+  const beginsAlone =
+    hasShownNetwork(world, panel) &&
+    open.some((each) => each.mayGiveUp && hasProvedRole(world, till, membership, each));
   if (beginsAlone) Object.assign(till, { mayBeAlone: true, keepsUpSinceMs: Infinity });
   if (sale.isCopied) return;
   if (!till.mustBeAlone)
@@ -34,7 +39,7 @@ export function checkAnswer(world: World, server: Server, panel: Panel, sale: Sa
   server.loneSale = sale.record;
   if (otherPeers(membership).length === 0) return;
   till.mustBeAlone = true;
-  const why = whyRoleIsGone(world, server, till, membership) ?? whyNotAlone(till, sale);
+  const why = whyRoleIsGone(world, server, till, membership) ?? whyNotAlone(world, panel, sale);
   if (why !== null) world.violation ??= `${server.name} confirms a sale without a copy, although ${why}.`;
 }
 
@@ -42,9 +47,13 @@ function longestWait({ time }: World, sales: readonly Sale[]): string {
   return `${((time.nowMs - Math.min(...sales.map(({ sinceMs }) => sinceMs))) / 1_000).toFixed(1)} s`;
 }
 
-function whyNotAlone({ mayBeAlone }: Till, { mayGiveUp }: Sale): string | null {
-  if (mayBeAlone) return null;
-  return mayGiveUp ? 'it has not renewed its lease since the commit' : 'a secondary streams and no limit has passed';
+function whyNotAlone({ arbiter }: World, { process }: Panel, { mayGiveUp }: Sale): string | null {
+  if (uplinkOf(process).refusesSinceMs !== Infinity) return 'it has stopped selling';
+  if (tillOf(process).mayBeAlone) return null;
+  if (!mayGiveUp) return 'a secondary streams and no limit has passed';
+  return arbiter === null
+    ? 'no witness and no member has answered since its WAL stopped'
+    : 'it has not renewed its lease since the commit';
 }
 
 /** With an arbiter: by a renewal or by promises that main has asked for after the commit, or on an admin's word. */

@@ -1,27 +1,33 @@
 /** Checks that no sale waits needlessly, and what main says about its confirmed writes (docs/safety.md#alone). */
 import { areConfirmedWritesSafe } from '@proxpanel/cluster/copy-wait/watch-copy';
 import { hasRecord } from '../postgres/wal.ts';
-import type { Server, World } from '../world/world.ts';
+import type { Panel, Server, World } from '../world/world.ts';
 import { UNKNOWN_AFTER_MS } from './check-answer.ts';
-import { tillOf, type Till } from './sale.ts';
-import { catchUpMs, reactionMs, watchTill } from './watch-till.ts';
+import { checkCutOff } from './check-cut-off.ts';
+import { catchUpMs, reactionMs } from './margins.ts';
+import { tillOf } from './sale.ts';
+import { watchTill } from './watch-till.ts';
+import { uplinkOf } from './watch-uplink.ts';
 
 /** Called in each round of traffic. */
 export function checkWaits(world: World, server: Server): void {
   const { panel } = server;
   if (panel === null) return;
   watchTill(world, server, panel);
-  const why = whyNoWait(world, tillOf(panel.process));
+  checkCutOff(world, server, panel);
+  const why = whyNoWait(world, panel);
   if (why !== null) world.violation ??= `${server.name} lets a sale wait, although ${why}.`;
 }
 
-function whyNoWait(world: World, till: Till): string | null {
+function whyNoWait(world: World, { process }: Panel): string | null {
+  const till = tillOf(process);
   const [oldest] = till.waiting;
   if (oldest === undefined) return null;
   const isLate = (...sinceMs: number[]): boolean =>
     world.time.nowMs - Math.max(oldest.sinceMs, till.awakeSinceMs, ...sinceMs) > reactionMs(world);
   if (isLate(oldest.sinceMs + UNKNOWN_AFTER_MS)) return 'a minute has passed';
   if (isLate(till.roleGoneSinceMs)) return 'its writes have ended for good';
+  if (isLate(uplinkOf(process).refusesSinceMs)) return 'it has stopped selling';
   if (!isLate(till.wellSinceMs, till.dueSinceMs)) return null;
   if (till.keepsUpSinceMs !== Infinity) return 'a secondary keeps up';
   if (till.mustBeAlone) return 'this outage has cost a pause already';

@@ -1,6 +1,7 @@
-/** Clerks sell through the panel, as a route does: the gate, the commit, and then the wait for a secondary. */
+/** Clerks sell through the panel, as a route does: the read-only guard, the commit, and then the wait for a secondary. */
 import { inspect } from 'node:util';
 import { awaitCopy } from '@proxpanel/cluster/copy-wait/await-copy';
+import { isCutOff } from '@proxpanel/cluster/copy-wait/cut-off-facts';
 import type { WalRecord } from '../postgres/wal.ts';
 import { localCallMs, type Panel, type Server, type World } from '../world/world.ts';
 import { checkAnswer } from './check-answer.ts';
@@ -24,7 +25,7 @@ export function startClerks(world: World, everyMs: number): void {
 
 function maySell(server: Server, { process, context }: Panel): boolean {
   if (server.machine.state !== 'running' || process.state !== 'running') return false;
-  return context.roles.view().writesAllowed && asyncMembershipOf(server) !== null;
+  return context.roles.view().writesAllowed && !isCutOff(context) && asyncMembershipOf(server) !== null;
 }
 
 /** Commits that wait in PostgreSQL itself are those of the clients in traffic.ts. */

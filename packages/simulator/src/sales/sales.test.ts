@@ -1,7 +1,6 @@
 /** What clerks are told in whole incidents, at the default lease (docs/safety.md#confirmed-writes). */
 import { areConfirmedWritesSafe } from '@proxpanel/cluster/copy-wait/watch-copy';
 import { describe, expect, test } from 'vitest';
-import { hasRecord } from '../postgres/wal.ts';
 import { at, cut, HOUR_MS } from '../schedule/example.ts';
 import type { Fault, PlannedFault } from '../schedule/fault.ts';
 import { trap } from '../schedule/scenario.ts';
@@ -9,10 +8,7 @@ import { runFaults } from '../simulate.ts';
 import { mainOf } from '../world/admin.ts';
 import type { World, WorldConfig } from '../world/world.ts';
 import { configOf } from '../write-transcript.ts';
-import type { Sale } from './sale.ts';
-
-/** A wait for a secondary that keeps up, or for one renewal, is shorter. */
-const PAUSE_MS = 500;
+import { loneOf, lostOf, PAUSE_MS, pausesOf, unknownOf, waitMs } from './outcomes.ts';
 
 async function sellUntil(seconds: number, faults: PlannedFault[], more: Partial<WorldConfig> = {}): Promise<World> {
   const { hasArbiter = true } = more;
@@ -23,23 +19,6 @@ async function sellUntil(seconds: number, faults: PlannedFault[], more: Partial<
 }
 
 const stalls = (node: number, seconds: number): Fault => ({ kind: 'receives_slowly', node, forMs: seconds * 1_000 });
-const waitMs = ({ answer, sinceMs }: Sale): number => (answer?.atMs ?? sinceMs) - sinceMs;
-const unknownOf = ({ sales }: World): Sale[] => sales.filter(({ answer }) => answer?.isSaved === false);
-const loneOf = ({ sales }: World): Sale[] => sales.filter(({ answer, isCopied }) => answer?.isSaved && !isCopied);
-
-/** Returns the length of each pause, in seconds. Sales that end their wait together have met one pause. */
-function pausesOf({ sales }: World): number[] {
-  const slow = sales.filter((sale) => waitMs(sale) > PAUSE_MS);
-  const groups = Map.groupBy(slow, ({ answer }) => answer?.atMs);
-  return [...groups.values()].map((group) => Math.floor(Math.max(...group.map(waitMs)) / 1_000));
-}
-
-function lostOf(world: World): Sale[] {
-  const main = mainOf(world);
-  return world.sales.filter(
-    ({ answer, record }) => answer?.isSaved && (main === undefined || !hasRecord(main.postgres.end, record)),
-  );
-}
 
 function isSafe(world: World): boolean {
   const panel = mainOf(world)?.panel;

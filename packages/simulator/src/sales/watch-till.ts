@@ -6,7 +6,10 @@ import { openSenders, type Sender } from '../postgres/senders.ts';
 import { hasRecord, type WalRecord } from '../postgres/wal.ts';
 import { membershipOf } from '../world/read-membership.ts';
 import { serverOf, type Panel, type Server, type World } from '../world/world.ts';
+import { catchUpMs, SAMPLING_MS } from './margins.ts';
+import { mayAwaitNetwork } from './network-sign.ts';
 import { tillOf, type Sale, type Till } from './sale.ts';
+import { uplinkOf, watchUplink } from './watch-uplink.ts';
 
 // From docs/safety.md. Not the product's constants, which a mutant may change.
 const STALL_LIMIT_MS = 5_000;
@@ -15,8 +18,6 @@ const WAIT_LIMIT_MS = 20_000;
 const FAR_BEHIND_MS = 3_500;
 /** WAL needs two rounds of traffic. */
 const KEEPS_UP_MS = 200;
-/** The facts are sampled once in each round of traffic, and clocks drift. */
-export const SAMPLING_MS = 100;
 
 /** null: this server is in no cluster, or `durability` is `sync`. */
 export function asyncMembershipOf(server: Server): Membership | null {
@@ -24,21 +25,13 @@ export function asyncMembershipOf(server: Server): Membership | null {
   return membership?.is_active === true && membership.settings.durability === 'async' ? membership : null;
 }
 
-/** Returns how long a panel may need to act on a fact: some of its pauses, each of which ends late, and some calls. */
-export function reactionMs({ config }: World): number {
-  return 700 + 4 * config.wakesLateMs;
-}
-
-/** The panel looks once a second, and needs one look to set a mark and one to see it reached. */
-export function catchUpMs(world: World): number {
-  return 2_000 + reactionMs(world);
-}
-
 /** Called in each round of traffic, and when a sale begins or ends its wait. */
 export function watchTill(world: World, server: Server, panel: Panel): void {
   const { nowMs } = world.time;
   const { postgres, machine } = server;
+  watchUplink(world, server, panel);
   const till = tillOf(panel.process);
+  const { refusesSinceMs } = uplinkOf(panel.process);
   const membership = asyncMembershipOf(server);
   const since = (sinceMs: number, holds: boolean): number => (holds ? Math.min(sinceMs, nowMs) : Infinity);
   const isAwake = machine.state === 'running' && panel.process.state === 'running';
@@ -47,7 +40,7 @@ export function watchTill(world: World, server: Server, panel: Panel): void {
   if (flushLsn !== null && flushLsn > (till.flushLsn ?? -Infinity)) till.progressMs = nowMs;
   till.flushLsn = flushLsn;
   const isWithin = (ageMs: number): boolean => flushLsn !== null && hasAllUpTo(postgres.end, flushLsn, nowMs - ageMs);
-  const isMainWell = membership !== null && isWell(world, server, panel, membership);
+  const isMainWell = membership !== null && refusesSinceMs === Infinity && isWell(world, server, panel, membership);
   const keepsUp = isAwake && postgres.state === 'writable' && isWithin(KEEPS_UP_MS);
   till.awakeSinceMs = since(till.awakeSinceMs, isAwake);
   till.wellSinceMs = since(till.wellSinceMs, isMainWell);
@@ -55,10 +48,12 @@ export function watchTill(world: World, server: Server, panel: Panel): void {
   till.roleGoneSinceMs = since(till.roleGoneSinceMs, postgres.state !== 'writable' && !mayRollBack(server));
   till.unfollowedSinceMs = since(till.unfollowedSinceMs, postgres.standbys.size === 0);
   till.keepsUpSinceMs = since(till.keepsUpSinceMs, keepsUp);
-  if (nowMs - till.keepsUpSinceMs > catchUpMs(world)) till.mayBeAlone = false;
+  const stoppedMs = Math.max(refusesSinceMs, till.awakeSinceMs);
+  if (nowMs - Math.min(till.keepsUpSinceMs, stoppedMs) > catchUpMs(world)) till.mayBeAlone = false;
   if (till.mustBeAlone && (!isMainWell || isWithin(FAR_BEHIND_MS))) till.mustBeAlone = false;
   const [oldest] = till.waiting;
-  const isDue = oldest !== undefined && (keepsUp || till.mustBeAlone || givesUp(till, oldest, nowMs));
+  const mustGiveUp = oldest !== undefined && givesUp(till, oldest, nowMs) && !mayAwaitNetwork(world, panel, oldest);
+  const isDue = oldest !== undefined && (keepsUp || till.mustBeAlone || mustGiveUp);
   till.dueSinceMs = since(till.dueSinceMs, isDue);
   for (const sale of till.waiting) {
     sale.mayGiveUp ||= givesUp(till, sale, nowMs + SAMPLING_MS);

@@ -1,5 +1,5 @@
 /** Examples in which clerks sell through the panel (docs/safety.md#confirmed-writes). */
-import { at, cut, SECOND_MS, two, type Example } from './example.ts';
+import { at, cut, SECOND_MS, two, twoAlone, type Example } from './example.ts';
 
 const selling = { ...two, sellsEveryMs: 1_700 } as const;
 
@@ -24,5 +24,16 @@ export const SALES: readonly Example[] = [
       'Its lease is still valid when the wait ends, but it cannot renew it. So it confirms no sale that server 2 lacks.',
     script: [at(20, cut(1, 0, 60)), at(20, cut(1, 2, 60))],
     lengthMs: 40 * SECOND_MS,
+  },
+  {
+    ...selling,
+    ...twoAlone,
+    isolation: { hasOtherPath: false },
+    name: 'sales-without-uplink',
+    title: 'Main has no arbiter, and loses its uplink while clerks sell',
+    about:
+      'No witness answers, so main does not go on alone, and stops selling. When its uplink is back, it hears of its successor before it sells again.',
+    script: [at(30, { kind: 'unplugged', node: 1, keepsOtherPath: false, forMs: 150 * SECOND_MS })],
+    lengthMs: 190 * SECOND_MS,
   },
 ];

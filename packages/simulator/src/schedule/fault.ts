@@ -120,7 +120,15 @@ export type Fault =
   /** An admin installs a new version on all servers. */
   | { readonly kind: 'update_installed' };
 
-export type Button = 'rehearse' | 'allow_async' | 'rotate_secret' | 'add_rows' | 'go_back' | 'rejoin' | 'resume';
+export type Button =
+  | 'rehearse'
+  | 'allow_async'
+  | 'rotate_secret'
+  | 'add_rows'
+  | 'go_back'
+  | 'rejoin'
+  | 'resume'
+  | 'sell_anyway';
 
 /** A fault of one server. */
 export type ServerFault = Extract<Fault, { readonly node: number }>;

@@ -38,7 +38,27 @@ export function makeSchedule(seed: number, scenario: ScenarioName | null): Sched
   const brokenPlaces = random.chance(BROKEN_RATE) ? chooseBroken(random, schedule.config) : [];
   const config = { ...schedule.config, exchangesState: random.chance(0.5) };
   const isolated = withIsolation(random, { ...schedule, config, faults, brokenPlaces });
-  return withClerks(random, withShutdown(random, withCheckpoints(random, isolated)));
+  return withLostUplink(random, withClerks(random, withShutdown(random, withCheckpoints(random, isolated))));
+}
+
+/** The panels have their witnesses and know their successors by then. */
+const ARMED_MS = 6_000;
+/** A main needs up to 17 s to stop selling. */
+const STOPPED_MS = 20_000;
+
+/** Where clerks sell on a main with witnesses, it often loses its network amid the other faults, for long enough to stop. */
+function withLostUplink(random: Random, schedule: Schedule): Schedule {
+  const { config, faults, peaceMs } = schedule;
+  if (config.isolation === undefined || config.sellsEveryMs === undefined || !random.chance(0.5)) return schedule;
+  if (faults.some(({ fault }) => fault.kind === 'unplugged' && fault.node === 1)) return schedule;
+  const atMs = random.between(ARMED_MS, Math.max(ARMED_MS, peaceMs));
+  const forMs = random.between(3_000, 2 * STOPPED_MS);
+  const more: PlannedFault[] = [
+    { atMs, fault: { kind: 'unplugged', node: random.pick([1, 1, 1, 2]), keepsOtherPath: random.chance(0.2), forMs } },
+  ];
+  const pressedMs = atMs + random.between(0, STOPPED_MS);
+  if (random.chance(0.2)) more.push({ atMs: pressedMs, fault: { kind: 'pressed', button: 'sell_anyway' } });
+  return { ...schedule, faults: [...faults, ...more], peaceMs: Math.max(peaceMs, atMs + STOPPED_MS + 1) };
 }
 
 /** Clerks sell only while `durability` is `async`, and sparingly, because each wait is many events. */

@@ -5,6 +5,7 @@
 import { at, cut, LONG_MS, type Scenario } from './scenario.ts';
 import { SCENARIOS_OF_ADMINS } from './scenarios-of-admins.ts';
 import { SCENARIOS_OF_CANDIDATES } from './scenarios-of-candidates.ts';
+import { SCENARIOS_OF_CUT_OFF } from './scenarios-of-cut-off.ts';
 import { SCENARIOS_OF_GOING_BACK } from './scenarios-of-going-back.ts';
 import { SCENARIOS_OF_ISOLATION } from './scenarios-of-isolation.ts';
 import { SCENARIOS_OF_LIFECYCLE } from './scenarios-of-lifecycle.ts';
@@ -294,6 +295,7 @@ export const SCENARIOS = {
   ...SCENARIOS_OF_GOING_BACK,
   ...SCENARIOS_OF_ROOM,
   ...SCENARIOS_OF_SALES,
+  ...SCENARIOS_OF_CUT_OFF,
 } as const satisfies Readonly<Record<string, (random: Random) => Scenario>>;
 
 export type ScenarioName = keyof typeof SCENARIOS;

@@ -16,6 +16,7 @@ import { switchOver } from '@proxpanel/cluster/switchover/switch-over';
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
 import { takesWrites } from '../postgres/traffic.ts';
+import { mayOverride } from '../sales/watch-uplink.ts';
 import { membershipOf, nodeIdOf } from './read-membership.ts';
 import { serverOf, type Server, type World } from './world.ts';
 
@@ -122,7 +123,7 @@ export function choose(world: World, server: Server): void {
   // Of two mains that shut each other, too, the page offers "I am the only main" (docs/safety.md#terms).
   if (isMain(server) || (membership !== null && isShutTwin(membership))) {
     ask(world, server, 'the choice of main', (context) =>
-      countChoice(world, claimMain(context, { confirm: server.name }, ADMIN)),
+      mayOverride(world, server, () => countChoice(world, claimMain(context, { confirm: server.name }, ADMIN))),
     );
     return;
   }
