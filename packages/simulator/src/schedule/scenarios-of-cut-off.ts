@@ -4,7 +4,7 @@ import type { Random } from './random.ts';
 import { at, cut, LONG_MS, trap, type Scenario } from './scenario.ts';
 
 /** By then, main has its witnesses and knows its successors, also with the longer probe interval. */
-const ARMED_MS = 13_000;
+const ARMED_MS = 16_000;
 /** Main has stopped selling so long after a cut. */
 const STOPPED_MS = 18_000;
 /** Main has resumed so long after a heal. */
@@ -58,7 +58,7 @@ function uplinkIsLost(random: Random): Scenario {
 /** The uplink returns while the secondary is in the first steps of its promotion. */
 function uplinkReturnsInPromotion(random: Random): Scenario {
   const [startMs, forMs] = [startOf(random), random.between(18_000, 26_000)];
-  const faults = [unplugged(startMs, forMs), trap(startMs, 2, 'prepare_candidate', 'disk_hangs', 12_000)];
+  const faults = [unplugged(startMs, forMs), trap(startMs, 2, 'check', 'disk_hangs', 12_000)];
   return selling(random, faults, startMs + forMs + RESUMED_MS);
 }
 
