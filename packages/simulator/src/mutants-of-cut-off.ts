@@ -21,7 +21,10 @@ export const MUTANTS_OF_CUT_OFF: Readonly<Record<string, Mutant>> = {
   sign_unhurried: {
     what: 'safety.md#alone: sales wait for the next regular round of witnesses',
     scenario: 'secondaryFailsBesideWitnesses',
-    edits: [cluster('loops/isolation-loops.ts', 'if (isInDoubt(context)) return 0;', '')],
+    edits: [
+      cluster('loops/isolation-loops.ts', 'if (isInDoubt(context)) return 0;', ''),
+      cluster('loops/isolation-loops.ts', 'if (isDoubtful)', 'if (false)'),
+    ],
   },
   member_is_no_sign: {
     what: "safety.md#alone: a member's answer does not show the network",

@@ -19,7 +19,7 @@ export const MUTANTS_OF_SALES: Readonly<Record<string, Mutant>> = {
   waits_for_nobody: {
     what: 'safety.md#alone: main waits although no member streams',
     scenario: 'secondaryFailsTwice',
-    edits: [cluster(WAIT, 'return waits.nobodyStreams || ', 'return ')],
+    edits: [cluster(WAIT, 'return nobodyStreams || ', 'return ')],
   },
   no_stall_limit: {
     what: 'safety.md#alone: main goes on waiting for a secondary without progress',

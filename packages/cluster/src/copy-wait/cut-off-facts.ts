@@ -41,7 +41,8 @@ export function readCutOffFacts(context: CopyWaitContext, membership: Membership
       findSuccessors(context, membership).some((successor) => pausedUntilMs(successor) <= clock.nowMs()),
     lostTouchMs: lostTouchMs(context, membership),
     witnessedMs: Math.max(answeredMs ?? -Infinity, memory.cutOff.witnessedMs),
-    isIsolated: isolatedSinceMs !== null,
+    // A witness may have answered out of turn since the round that failed.
+    isIsolated: isolatedSinceMs !== null && memory.cutOff.witnessedMs <= (memory.isolation.lastRoundMs ?? Infinity),
     members: otherPeers(membership).map(({ node_id: nodeId }) => touchOf(context, membership, nodeId)),
   };
 }

@@ -245,6 +245,31 @@ test('the first witness that answers is enough, and the end of the WAL sender do
   expect([sale, asked]).toEqual([{ isSaved: true }, ['192.0.2.201', WITNESS]]);
 });
 
+test('main does not stop if a witness has answered out of turn since the last round failed', async () => {
+  await using main = await aMain();
+  const { memory, ending } = main.context;
+  main.witness(false);
+  memory.isolation.lastRoundMs = bootMs(main.context);
+  main.streams(false);
+  const network = { answering: (addresses: string[]) => Promise.resolve(addresses) };
+  await askAnyWitness({ ...main.context, network } as never, ending);
+  expect(main.probe(null)).toBe(false);
+});
+
+test('a sale waits for the stop when a long search has just failed', async () => {
+  await using main = await aMain();
+  const { isolation } = main.context.memory;
+  isolation.isSearching = true;
+  const sale = sell(main);
+  await main.clock.runFor(21_000);
+  main.streams(false);
+  main.probe(null);
+  const reachability = { ...isolation.reachability, isolatedSinceMs: bootMs(main.context) };
+  Object.assign(isolation, { isSearching: false, reachability });
+  await main.clock.runFor(100);
+  expect(sale).toEqual({});
+});
+
 test('other witnesses that an admin chooses during a stop do not end it', async () => {
   await using main = await aMain();
   main.cut();
