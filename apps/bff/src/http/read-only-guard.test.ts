@@ -31,8 +31,9 @@ test('a main that is cut off refuses every write but those of existing accounts 
   for (const [name, { method, path }] of Object.entries(endpoints)) {
     const { json } = await testApp.ask(method, path.replaceAll(/:\w+/g, '7'));
     const isAlwaysOpen = method === 'GET' || path.startsWith('/api/cluster/');
-    if (isAlwaysOpen) expect([name, json?.code]).not.toEqual([name, 'READ_ONLY']);
-    else if (json?.code !== 'READ_ONLY') passed.push(name);
+    const isRefused = json?.code === 'READ_ONLY';
+    expect([name, isAlwaysOpen && isRefused]).toEqual([name, false]);
+    if (!isAlwaysOpen && !isRefused) passed.push(name);
   }
   expect(passed.join(' ')).toMatchInlineSnapshot(
     `"login refresh logout changePassword endOtherSessions endSession turnOnSecondFactor turnOffSecondFactor changeReseller changePerson endSessionOf"`,

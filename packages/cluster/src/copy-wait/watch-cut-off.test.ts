@@ -27,7 +27,9 @@ async function aMain(changes: Partial<Membership> = {}, told = {}) {
   const server = await aServerInMemory(
     { peers: [peerOf(1), peerOf(2)], witnesses: [WITNESS], settings, ...changes },
     {
-      rows: { appendEvents: ([{ type, actor }]: never) => void events.push(`${type} by ${actor}`) },
+      rows: {
+        appendEvents: ([{ type, actor }]: [{ type: string; actor: string }]) => void events.push(`${type} by ${actor}`),
+      },
       replication: { flushPositions: () => ({ flushLsn: 2_000n, senders: server.context.memory.positions?.senders }) },
     },
   );

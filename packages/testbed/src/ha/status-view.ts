@@ -14,6 +14,7 @@ export interface StatusView {
   operation: OperationView | null;
   failover?: { armed: boolean; sentence: string; blockers: StatusReason[] } | null;
   verdict?: StatusReason;
+  isolation?: { checks: { witnesses: unknown[] } | null }[];
   arbiter?: { state: string; sentence: string; guard_alive: boolean | null; deadline_in_ms?: number | null } | null;
   durability?: { state: string; sentence: string } | null;
   /** The phases of the last script that has replaced this server's data. `at`: when the phase ended. */

@@ -113,7 +113,15 @@ function serverName({ nodes }: ClusterStatus, { params }: Finding): string {
   return nodes.find((node) => node.id === params['node_id'])?.display_name ?? t`the server`;
 }
 
-function DialogButton({ dialog, label, reasons }: { dialog: ClusterDialog; label: string; reasons: string[] }) {
+function DialogButton({
+  dialog,
+  label,
+  reasons,
+}: {
+  dialog: ClusterDialog;
+  label: string;
+  reasons: readonly string[];
+}) {
   const open = useOpenDialog();
   return (
     <ReasonedButton

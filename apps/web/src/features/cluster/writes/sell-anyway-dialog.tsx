@@ -24,7 +24,7 @@ export function SellAnywayDialog({ status }: { status: ClusterStatus }) {
       reasons={status.writes.is_cut_off === true ? [] : [t`${name} has not stopped selling.`]}
       fault={shownFault(sell.error)}
       onConfirm={() => {
-        sell.mutate({ body: {} });
+        sell.mutate(undefined);
       }}
       onClose={close}
     >
