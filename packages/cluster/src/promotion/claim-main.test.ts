@@ -110,6 +110,8 @@ async function aShutTwin(whileAsking: (file: NodeFilePort) => Promise<unknown> =
 test('safety.md#terms: the lease and the choice between two mains are one write, so no crash can part them', async () => {
   await using twin = await aShutTwin();
   await expect(claimMain(twin.context, { confirm: 'b' }, 'admin')).rejects.toThrow('begun');
+  // safety.md#cut-off: after the admin's word, main sells even without a network.
+  expect(twin.context.memory.cutOff.overriddenMs).not.toBeNull();
   const [first] = twin.written;
   expect(first).toMatchObject({ term: 2, main_node_id: 2, lease: { term: 2 }, fence: null });
 });

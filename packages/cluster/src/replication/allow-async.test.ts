@@ -47,6 +47,18 @@ test('safety.md#durability: the others promise to wait before a commit goes on a
   expect(main.context.nodeFile.get().journal).toMatchObject([{ details: { not_promised: [2] } }]);
 });
 
+test.each([true, false])(
+  'safety.md#cut-off: it overrides a stop of sales only if there is one: %s',
+  async (isStopped) => {
+    const { main, run } = await aWaitingMain();
+    await using _ = main;
+    const { cutOff } = main.context.memory;
+    cutOff.stop = isStopped ? { sinceMs: 0, backMs: null } : null;
+    await run('DC1 Primary');
+    expect([cutOff.stop, cutOff.overriddenMs !== null]).toEqual([null, isStopped]);
+  },
+);
+
 test('safety.md#durability: the decision waits for a change of the standbys that runs', async () => {
   const { main, steps, run } = await aWaitingMain();
   await using _ = main;

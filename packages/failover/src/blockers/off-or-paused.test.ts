@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FLAP_WINDOW_MS, whyOffOrPaused, type HoldDetail, type Pauses } from './off-or-paused.ts';
+import { pausesEndMs, FLAP_WINDOW_MS, whyOffOrPaused, type HoldDetail, type Pauses } from './off-or-paused.ts';
 
 const NOW_MS = 10 * FLAP_WINDOW_MS;
 const HOLD = { wallUntilMs: NOW_MS + 60_000, actor: 'ann', reason: 'update' };
@@ -47,4 +47,15 @@ test.each([
   ['time_left', 'update', 'ann paused automatic failover for another 60 s: “update”.'],
 ] as const)('words a pause with the detail %s and the reason "%s"', (detail, reason, sentence) => {
   expect(reasonsOf({ hold: { ...HOLD, reason } }, true, detail)).toMatchObject([{ sentence }]);
+});
+
+test.each([
+  ['no pause', null, null, -Infinity],
+  ["an admin's pause", 5_000, null, 5_000],
+  ['the hour after a failover', 5_000, { wallAtMs: 0, acknowledged: false }, 3_600_000],
+  ['a failover that an admin has seen', null, { wallAtMs: 0, acknowledged: true }, -Infinity],
+  ['a failover hours in the future', null, { wallAtMs: 9_000_000, acknowledged: false }, -Infinity],
+])('the end of the pauses with %s', (_, wallUntilMs, lastFailover, endMs) => {
+  const hold = wallUntilMs === null ? null : { wallUntilMs, actor: 'rana', reason: '' };
+  expect(pausesEndMs({ hold, lastFailover }, 1_000)).toBe(endMs);
 });

@@ -42,6 +42,7 @@ export function whyOffOrPaused(
 
 /** Returns when the pauses end, by the wall clock. A time in the past, or -Infinity: none is in force. */
 export function pausesEndMs({ hold, lastFailover: last }: Pauses, wallMs: number): number {
+  // Equivalent mutant (ConditionalExpression 3): `isFlapping` checks it too. The condition is there for the compiler.
   const calmMs = last !== null && isFlapping(last, wallMs) ? last.wallAtMs + FLAP_WINDOW_MS : -Infinity;
   return Math.max(hold?.wallUntilMs ?? -Infinity, calmMs);
 }
