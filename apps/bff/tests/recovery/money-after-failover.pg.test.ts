@@ -201,7 +201,11 @@ test('missing rows stay in the headline through a closed checklist, the rejoin a
     deadlineMs: 60_000,
   });
   const checklist = `/api/cluster/checklists/${String(id)}`;
-  const { lines } = await panel.expectOk(panel.get<{ lines: { key: string }[] }>(checklist));
+  // Main saves the checklist before it has found the lines. The status names it only afterwards.
+  const { lines } = await waitFor(() => panel.expectOk(panel.get<{ lines: { key: string }[] }>(checklist)), {
+    describe: 'the lines of the checklist',
+    until: (list) => list.lines.length > 0,
+  });
   await panel.expectOk(panel.patch(checklist, { keys: lines.map(({ key }) => key), state: 'waived', reason: 'Later' }));
   await panel.expectOk(panel.post(`${path}/rejoin`, {}));
   await waitFor(() => readNodeFile(old).membership?.divergence === null, {
