@@ -17,7 +17,7 @@ export interface Writes {
   mainUrl: string | null;
   /** Reasons for disabled buttons that change records. Empty: this person may change them now. */
   reasons: readonly string[];
-  /** The same for existing accounts, their sessions and API tokens. */
+  /** The same for existing accounts and their sessions. */
   accountReasons: readonly string[];
   /** The same for the person's own account, which a viewer may change, too. */
   ownReasons: readonly string[];

@@ -76,3 +76,13 @@ test('a form that was open before the stop gives the reason, and points to no ot
   await user.click(dialog.getByRole('button', { name: 'Add reseller' }));
   expect((await dialog.findByRole('alert')).textContent).toBe(`${message}Nothing was saved.`);
 });
+
+test('"Create token" opens no form that could not be sent', async () => {
+  isCutOff();
+  server.use(
+    signedInAs('admin', { writes }),
+    http.get('/api/cluster/tokens', () => HttpResponse.json({ tokens: [] })),
+  );
+  openPanel('/settings/tokens');
+  expect((await button('Create token')).getAttribute('aria-disabled')).toBe('true');
+});

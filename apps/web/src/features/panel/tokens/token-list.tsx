@@ -21,7 +21,7 @@ import { scopeText } from '../../scope-text.ts';
 export function TokenList() {
   const [dialog, setDialog] = useState<ApiToken | 'create' | null>(null);
   const list = useApiQuery('listTokens');
-  const { accountReasons: reasons } = useWrites();
+  const { reasons } = useWrites();
   const close = (): void => {
     setDialog(null);
   };
