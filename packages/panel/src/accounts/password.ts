@@ -9,9 +9,13 @@ export async function hashPassword(password: string): Promise<string> {
   return hash(password);
 }
 
-/** A user from the list of an old main has no hash until somebody sets a password. Then no password matches. */
-export async function passwordMatches(passwordHash: string, password: string): Promise<boolean> {
-  if (!passwordHash.startsWith('$argon2')) return false;
-  const { verify } = await import('@node-rs/argon2');
-  return verify(passwordHash, password);
+/**
+ * Without a hash, no password matches: the user is unknown, or comes from the list of an old main and has no password yet. That
+ * refusal costs as much as a check, so that its time does not reveal which names exist.
+ */
+export async function passwordMatches(passwordHash: string | undefined, password: string): Promise<boolean> {
+  const { hash, verify } = await import('@node-rs/argon2');
+  if (passwordHash?.startsWith('$argon2') === true) return verify(passwordHash, password);
+  await hash(password);
+  return false;
 }

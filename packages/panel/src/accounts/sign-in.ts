@@ -13,13 +13,6 @@ import type { StoredUser, UserStore } from '../ports.ts';
 import type { SecondFactors } from './second-factor.ts';
 import type { SignInQueue } from './sign-in-queue.ts';
 
-/**
- * A password hash that belongs to no user. If there is no user with the given name, this hash is checked instead. So both
- * refusals take equally long, and a caller cannot find out which names exist.
- */
-const NOBODYS_HASH =
-  '$argon2id$v=19$m=19456,t=2,p=1$Xgc7AVmLI8mBQ2I8GdSf4g$iHfX+9UuqSZJclVNsDle3I8TBmWiIYvPleDa4yKtYng';
-
 export interface SignInDeps {
   readonly users: UserStore;
   readonly accounts: Pick<AccountList, 'all' | 'untilCurrent' | 'refreshAfterMiss'>;
@@ -41,8 +34,7 @@ export async function signIn(deps: SignInDeps, typed: BodyOf<'login'>, isKnown =
   const { user, matches } = await deps.signInQueue.enter(isKnown, async (takeTurn) => {
     await deps.accounts.untilCurrent();
     const found = await findUser(deps.users, typed.username);
-    const hash = found?.passwordHash ?? NOBODYS_HASH;
-    return { user: found, matches: await takeTurn(() => passwordMatches(hash, typed.password)) };
+    return { user: found, matches: await takeTurn(() => passwordMatches(found?.passwordHash, typed.password)) };
   });
   // A user who was switched off gets the same answer as an unknown user.
   if (user === null || !matches || !user.isActive) throw await wrongPassword(deps);

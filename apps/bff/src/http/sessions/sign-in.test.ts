@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import * as argon2 from '@node-rs/argon2';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { PASSWORDS, startTestApp, type TestApp } from '../testing/test-app.ts';
 import { createCredentialRules } from '@proxpanel/panel/sessions/credentials';
 import { nothing, sessionsWith } from '../testing/test-ports.ts';
@@ -7,7 +8,7 @@ import { hashPassword, passwordMatches } from '@proxpanel/panel/accounts/passwor
 import type { SecondFactors } from '@proxpanel/panel/accounts/second-factor';
 import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
 import { signIn } from '@proxpanel/panel/accounts/sign-in';
-import type { StoredUser, UserStore } from '@proxpanel/panel/ports';
+import type { UserStore } from '@proxpanel/panel/ports';
 
 const WRONG = { error: 'The user name or the password is wrong.', code: 'BAD_CREDENTIALS' };
 
@@ -39,53 +40,27 @@ test('a user without a hash cannot sign in, also not with the text that stands i
   expect(await passwordMatches('hidden', 'hidden')).toBe(false);
 });
 
-test('a wrong user costs as much work as a wrong password', async () => {
-  const user: StoredUser = {
-    username: 'ann',
-    role: 'admin',
-    passwordHash: await hashPassword('right password'),
-    isActive: true,
-    createdAtMs: 0,
-    sessionsFromMs: 0,
-    secondFactor: null,
-  };
-  const users = {
-    findByName: async (name: string) => (name === 'ann' ? user : null),
-    insert: async () => undefined,
-    count: async () => 1,
-  };
-  const sessions = {
-    issue: async () => {
-      throw new Error('nobody may get a session here');
-    },
-  };
-  const signInQueue = createSignInQueue();
-  const { accounts } = sessionsWith();
-  const credentials = createCredentialRules({ isRevoked: () => false, takesWrites: () => true });
+test.each([
+  ['a wrong password', () => hashPassword('right password')],
+  ['a user without a hash', async () => 'hidden'],
+  ['an unknown user', async () => null],
+])('the refusal of %s costs one hash, so its time reveals no name', async (_, makeHash) => {
+  const passwordHash = await makeHash();
+  const user = { username: 'ann', role: 'admin', isActive: true, createdAtMs: 0, sessionsFromMs: 0 } as const;
+  const findByName = async () => (passwordHash === null ? null : { ...user, passwordHash, secondFactor: null });
   const deps = {
-    users,
-    sessions,
-    accounts,
-    credentials,
+    ...sessionsWith(),
     commands: { in_panel: '' },
-    signInQueue,
+    users: nothing<UserStore>({ findByName, count: async () => 1 }),
+    credentials: createCredentialRules({ isRevoked: () => false, takesWrites: () => true }),
+    signInQueue: createSignInQueue(),
     secondFactors: nothing<SecondFactors>(),
   };
-  // Processor time, since a busy machine stretches the clock.
-  const costOf = async (username: string): Promise<number> => {
-    const start = process.cpuUsage();
-    for (let round = 0; round < 8; round += 1) {
-      const refused = await signIn(deps, { username, password: 'guess' }).catch((error: unknown) => error);
-      expect(refused).toMatchObject({ code: 'BAD_CREDENTIALS' });
-    }
-    const { user: own, system } = process.cpuUsage(start);
-    return own + system;
-  };
-  await costOf('ann');
-  const known = await costOf('ann');
-  const unknown = await costOf('nobody');
-  expect(unknown / known).toBeGreaterThan(0.5);
-  expect(unknown / known).toBeLessThan(2);
+  const [hash, verify] = [vi.fn(argon2.hash), vi.fn(argon2.verify)];
+  vi.doMock('@node-rs/argon2', () => ({ hash, verify }));
+  onTestFinished(() => void vi.doUnmock('@node-rs/argon2'));
+  await expect(signIn(deps, { username: 'ann', password: 'guess' })).rejects.toMatchObject({ code: 'BAD_CREDENTIALS' });
+  expect([...hash.mock.settledResults, ...verify.mock.settledResults]).toMatchObject([{ type: 'fulfilled' }]);
 });
 
 test('ten wrong passwords a minute, then 429 with Retry-After; other users sign in', async () => {
