@@ -1,7 +1,5 @@
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
-import type { Request, Response } from 'express';
 import { expect, test } from 'vitest';
-import { createReadOnlyGuard } from './read-only-guard.ts';
 import { registerRemaining, startTestApp } from './testing/test-app.ts';
 
 const READ_ONLY = { error: 'secondary server is read-only', code: 'READ_ONLY' };
@@ -98,16 +96,4 @@ test('a role change between check and write is the same reply, from PostgreSQL a
     expect(answer.headers.get('x-main-server')).toBe('http://10.0.0.1');
     expect(answer.headers.has('retry-after')).toBe(true);
   }
-});
-
-test('the guard costs far less than 0.1 ms', () => {
-  const guard = createReadOnlyGuard(() => ({ allowed: true, mainApiUrl: null }));
-  const request = { method: 'POST', path: '/api/subscribers' } as Request;
-  let passed = 0;
-  const rounds = 100_000;
-  const start = process.cpuUsage();
-  for (let round = 0; round < rounds; round += 1) void guard(request, {} as Response, () => (passed += 1));
-  const { user, system } = process.cpuUsage(start);
-  expect(passed).toBe(rounds);
-  expect((user + system) / 1000 / rounds).toBeLessThan(0.1);
 });

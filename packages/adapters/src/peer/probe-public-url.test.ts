@@ -48,10 +48,11 @@ test('a name leads to its addresses, or it is said why to none', async () => {
 
 test('several silent DNS servers do not add up their times', async () => {
   const dnsServers = await Promise.all(Array.from({ length: 6 }, aDnsServer));
-  const outside = createOutsideView({ dnsServers, timeoutMs: 300 });
-  const begunMs = performance.now();
-  expect(await outside.addressesOf('silent.example')).toEqual({ addresses: [], fault: 'DNS does not answer.' });
-  expect(performance.now() - begunMs).toBeLessThan(2_500);
+  stopTimers();
+  // The resolver has a clock of its own. Its time-outs outlast this test, so only the deadline can end the look-up.
+  const found = createOutsideView({ dnsServers, timeoutMs: 600_000 }).addressesOf('silent.example');
+  vi.advanceTimersByTime(2.5 * 600_000);
+  expect(await found).toEqual({ addresses: [], fault: 'DNS does not answer.' });
 });
 
 test('a certificate is read, though nobody has signed it, and compared with the name', async () => {

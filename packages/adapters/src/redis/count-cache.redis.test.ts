@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { pauseProcess } from '@proxpanel/testbed/pause-process';
 import { startRedis } from '@proxpanel/testbed/redis-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
@@ -12,11 +13,10 @@ const counts = (total: number) => ({
   sessions: { open: 1, started_today: 1 },
 });
 const KEPT_MS = 30_000;
-/** What a call may take, and a margin for a busy machine. */
-const SOON_MS = 2_000;
 
 function openCache(url: string) {
-  const connection = connectToRedis(url, recordingLog());
+  // This time-out outlasts each test, so only the cache's own can end a call to a Redis that hangs.
+  const connection = connectToRedis(url, recordingLog(), { timeoutMs: 600_000 });
   return Object.assign(createCountCache(connection), {
     [Symbol.dispose]: () => {
       connection.close();
@@ -76,16 +76,15 @@ test('a Redis that is gone or hangs keeps nobody waiting, and serves again when 
   await using redis = await startRedis();
   using cache = openCache(redis.url());
   await cache.write(null, counts(10), KEPT_MS);
-  const inTime = async (): Promise<unknown> => {
-    const started = performance.now();
+  const readAndWrite = async (): Promise<unknown> => {
     const found = await cache.read(null);
     await cache.write(null, counts(11), KEPT_MS);
-    expect(performance.now() - started).toBeLessThan(SOON_MS);
     return found;
   };
-  await redis.command('CLIENT', 'PAUSE', 3_000, 'ALL');
-  expect(await inTime()).toBeNull();
+  const pid = Number(/process_id:(\d+)/.exec(String(await redis.command('INFO', 'server')))?.[1]);
+  await pauseProcess(pid);
+  expect(await readAndWrite().finally(() => process.kill(pid, 'SIGCONT'))).toBeNull();
   await waitFor(() => cache.read(null), { describe: 'Redis to answer again', until: (found) => found !== null });
   await redis.stop();
-  expect(await inTime()).toBeNull();
+  expect(await readAndWrite()).toBeNull();
 });

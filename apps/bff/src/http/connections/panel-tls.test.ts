@@ -183,10 +183,12 @@ test('an older panel, or a proxy, gets signed calls in clear', async () => {
 test('safety.md#access: a call does not wait for a handshake that never ends', async () => {
   const on = await aMember(2, 'on');
   const plain = createServer(tellWay);
+  let handshakes = 0;
   const url = await listen(
     createTcpServer((socket) => {
       socket.once('readable', () => {
         const bytes = socket.read() as Buffer | null;
+        if (bytes?.[0] === 0x16) handshakes += 1;
         // Something on the way swallows TLS.
         if (bytes === null || bytes[0] === 0x16) return;
         socket.unshift(bytes);
@@ -196,10 +198,9 @@ test('safety.md#access: a call does not wait for a handshake that never ends', a
     }),
   );
   expect(await on.ask(url, 'signed', 3_000)).toBe('clear');
-  const started = performance.now();
   expect(await on.ask(url, 'signed', 3_000)).toBe('clear');
-  // This one has not tried TLS at all: that would take a second.
-  expect(performance.now() - started).toBeLessThan(900);
+  // The second call has not tried TLS at all.
+  expect(handshakes).toBe(1);
   expect(on.panelTls.whyInClear(url)?.sentence).toBe('the handshake did not end in time');
 });
 

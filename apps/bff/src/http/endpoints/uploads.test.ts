@@ -123,14 +123,16 @@ test('what is no image, or another one than it says, is refused by its content a
   expect(await readdir(directory)).toEqual([]);
 });
 
-test('a decompression bomb is refused, and nothing here decodes it', async () => {
+test('a decompression bomb is refused by its header alone', async () => {
   const { testApp, token } = await start();
   const bomb = bombPng(64 * 1024 ** 2);
   expect(bomb.length).toBeLessThan(100_000);
-  const before = process.memoryUsage().rss;
-  const reply = await put(testApp, token, Buffer.from(bomb));
-  expect([reply.status, await reply.json()]).toMatchObject([415, { code: 'NOT_AN_IMAGE' }]);
-  expect(process.memoryUsage().rss - before).toBeLessThan(64 * 1024 ** 2);
+  // A decoder would call the second file damaged, because its pixels are cut off.
+  for (const bytes of [bomb, bomb.subarray(0, 100)]) {
+    const reply = await put(testApp, token, Buffer.from(bytes));
+    const error = 'The image may have at most 8000 × 8000 pixels.';
+    expect([reply.status, await reply.json()]).toMatchObject([415, { code: 'NOT_AN_IMAGE', error }]);
+  }
 });
 
 test('10 GB are refused by their announcement alone, before a byte of them is sent', async () => {
