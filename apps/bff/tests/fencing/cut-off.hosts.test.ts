@@ -2,24 +2,29 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { runChecked } from '@proxpanel/testbed/command';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
+import type { Host } from '@proxpanel/testbed/hosts';
 import { waitForWrites } from '@proxpanel/testbed/join-servers';
 import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from '../support/command-line.ts';
 import { findLostSales, startClerks, waitUntilRepliesWait } from '../support/confirmed-sales.ts';
 import { addGateway, waitForStop, waitUntilArmed } from '../support/cut-off.ts';
+import { startOrdinaryWork } from '../support/ordinary-work.ts';
 import { expectRefusal, readNodeFile, waitForStatus } from '../support/panel-status.ts';
+import { findMissingRecords } from '../support/radius-traffic.ts';
 import { meStatus, signIn } from '../support/sessions.ts';
 
 const LIMIT = { timeout: 180_000 };
 const PASSWORD = 'a long password of a clerk';
 let pair: Pair;
+let gateway: Host;
 
 beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', ISOLATION_CHECKS: undefined, FAILOVER_AFTER_MS: '600000' };
   pair = await makePair({ mode: 'hosts', timers: 'product', environment });
-  await addGateway(pair);
+  gateway = await addGateway(pair);
 }, LIMIT.timeout);
 beforeEach(async () => {
   await waitUntilRepliesWait(pair, pair.one);
@@ -60,9 +65,6 @@ test('main refuses sales, locks people out, and resumes by itself', LIMIT, async
   expect(await meStatus(main, session)).toBe(401);
   expect(await cli(main, 'user', 'password', 'rana')).toMatchObject({ exitCode: 0 });
   expect(await cli(main, 'user', 'sign-out', 'rana')).toMatchObject({ exitCode: 0 });
-  await main.postgres.query(
-    "INSERT INTO radacct (acctsessionid, acctuniqueid, nasipaddress) VALUES ('a', 'a', '10.0.0.1')",
-  );
 
   await testbed.healHost(main);
   const { events } = await waitForStatus(panel, 'the resume', (now) =>
@@ -86,6 +88,29 @@ test('"Sell anyway" lets main sell, and a restart of the panel brings the stop b
   expect((await sell('karim')).status).toBeOneOf([503, 504]);
   await waitForStop(panel);
   await testbed.healHost(main);
+});
+
+test('FreeRADIUS signs subscribers in and stores their accounting during a stop', LIMIT, async () => {
+  const { one: main, other, onePanel: panel, testbed } = pair;
+  // This router's firewall lets only RADIUS through. If it answered a probe, main would not count as cut off.
+  const probes = `ip daddr ${testbed.network.gatewayAddress} meta l4proto { icmp, tcp } ct state new drop`;
+  const firewall = `table ip router { chain output { type filter hook output priority 0; ${probes}; }; }`;
+  await runChecked(main.host.wrap(['nft', firewall]));
+  await using work = await startOrdinaryWork(pair);
+  await Promise.all([testbed.cutHost(other), gateway.setCableCut(true)]);
+  await waitForStop(panel);
+
+  await work.waitForSignIn(main);
+  const { acknowledged } = work.traffic;
+  const known = acknowledged.length;
+  await waitFor(() => acknowledged.length > known + 20, { describe: 'new accounting' });
+  const sent = { acknowledged: acknowledged.slice(known) };
+  await expect.poll(() => findMissingRecords(main, sent), { interval: 250, timeout: 30_000 }).toEqual([]);
+  expectRefusal(await sell('ziad'), 'READ_ONLY', 'lost its network');
+
+  await Promise.all([testbed.healHost(other), gateway.setCableCut(false)]);
+  await work.waitForSale(main);
+  await work.stopRadius();
 });
 
 test('the secondary takes over with every confirmed sale, and the old main sells no more', LIMIT, async () => {
