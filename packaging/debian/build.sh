@@ -28,6 +28,8 @@ put 0755 ../redis-snapshots.sh usr/lib/proxpanel/redis-snapshots
 put 0755 update.sh usr/lib/proxpanel/update
 put 0644 system/apt-daily-upgrade.conf lib/systemd/system/apt-daily-upgrade.service.d/proxpanel.conf
 put 0644 system/postgresql-service.conf 'lib/systemd/system/postgresql@.service.d/proxpanel.conf'
+# The number sorts it before an admin's override.conf, which then wins.
+put 0644 system/freeradius-service.conf lib/systemd/system/freeradius.service.d/10-proxpanel.conf
 put 0644 system/needrestart.conf etc/needrestart/conf.d/proxpanel.conf
 # No conffile: it must go when the package is removed. Otherwise apt could not install the package again.
 put 0644 system/apt-preferences etc/apt/preferences.d/proxpanel

@@ -24,8 +24,8 @@ runs() { [[ -n $server ]] && kill -0 "$server" 2>/dev/null; }
 
 stop_server() {
   if runs; then kill "$server" 2>/dev/null; fi
-  # A FreeRADIUS that hangs ignores the signal. The panel's container waits 120 s for a restart.
-  local deadline=$((SECONDS + 30))
+  # The same limit as with systemd, for the reasons in packaging/debian/system/freeradius-service.conf.
+  local deadline=$((SECONDS + 5))
   while runs; do
     if ((SECONDS >= deadline)); then kill -KILL "$server" 2>/dev/null; fi
     sleep 0.1

@@ -86,9 +86,18 @@ export class RadiusServer {
     return ['freeradius', '-f', '-l', 'stdout', '-d', this.directory];
   }
 
-  /** Stops FreeRADIUS (SIGTERM). Does nothing if it is not running. */
-  async stop(deadlineMs?: number): Promise<void> {
-    await this.#daemon?.end('SIGTERM', deadlineMs);
+  /**
+   * Stops FreeRADIUS as its service does: with SIGTERM, and after the limit with SIGKILL. Does nothing if it is not running.
+   *
+   * @returns false if it had to be killed.
+   */
+  async stop(limitMs = 5_000): Promise<boolean> {
+    const daemon = this.#daemon;
+    if (daemon === undefined) return true;
+    let wasKilled = false;
+    const limit = setTimeout(() => (wasKilled = daemon.signal('SIGKILL')), limitMs);
+    await daemon.end('SIGTERM').finally(() => clearTimeout(limit));
+    return !wasKilled;
   }
 
   /** Sends SIGKILL and waits until FreeRADIUS has ended. */

@@ -1,5 +1,5 @@
 /** `docker stop` may come at any moment. A container's main program then has to end with the server that it runs. */
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, mkdtempDisposable, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -45,4 +45,21 @@ test.each([
   } finally {
     await rm(directory, { recursive: true, force: true });
   }
+});
+
+test('start-radius.sh kills a FreeRADIUS that does not stop', async () => {
+  await using workspace = await mkdtempDisposable(join(tmpdir(), 'container-'));
+  const { path: directory } = workspace;
+  const configuration = join(directory, 'var/lib/proxpanel-radius/configuration');
+  await mkdir(configuration, { recursive: true });
+  await writeFile(join(configuration, 'pg_service.conf'), '');
+  // It asks its container to stop, and then ignores that for longer than the test waits.
+  await writeFile(join(directory, 'freeradius'), '#!/bin/sh\ntrap "" TERM\nkill $PPID\nexec sleep 25\n', {
+    mode: 0o755,
+  });
+  const script = await readFile(join(import.meta.dirname, '../../../../packaging/docker/start-radius.sh'), 'utf8');
+  await writeFile(join(directory, 'script'), relocate(script, directory));
+  const environment = { PATH: `${directory}:/usr/bin:/bin` };
+  const { exitCode } = await run(['timeout', '20', 'bash', join(directory, 'script')], { environment });
+  expect(exitCode).toBe(0);
 });

@@ -1,5 +1,6 @@
 /** A large provider's RADIUS traffic goes on through the update from 2.2.0, and through reboots of main. */
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { SPOOLS } from '@proxpanel/adapters/radius/radius-settings';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import type { Member } from '@proxpanel/testbed/ha/package-cluster';
 import { blockNamed } from '@proxpanel/testbed/manual-blocks';
@@ -63,6 +64,23 @@ test('the update from 2.2.0 ends although a FreeRADIUS hangs, and loses no sign-
     report(`update of ${member.machine.host.name}: ${secondsSince(atMs)}`);
     expect(await bash(member, 'cat /etc/freeradius/proxpanel/*.conf')).not.toMatch(/^open_query/m);
   }
+  await expectWhole(pair);
+  expect(pair.traffic.failures).toEqual([]);
+});
+
+test('systemd restarts a FreeRADIUS whose threads do not end, within seconds', { timeout: LONG_MS }, async () => {
+  const [main] = await waitUntilProtected(pair.members);
+  const psql = 'runuser -u postgres -- psql -XAt proxpanel -c';
+  await bash(main, `systemd-run --quiet ${psql} 'BEGIN; LOCK TABLE radacct; SELECT pg_sleep(600)'`);
+  const waiting =
+    "SELECT count(*) FROM pg_stat_activity WHERE usename = 'proxpanel_radius' AND wait_event_type = 'Lock'";
+  await waitFor(() => bash(main, `${psql} "${waiting}"`), {
+    describe: 'the readers of both servers to wait',
+    until: (count) => Number(count) >= 2 * SPOOLS.length,
+  });
+  await bash(main, 'systemctl restart freeradius');
+  expect(await bash(main, 'journalctl --boot _PID=1 UNIT=freeradius.service')).toContain('status=9/KILL');
+  await bash(main, `${psql} "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'PgSleep'"`);
   await expectWhole(pair);
   expect(pair.traffic.failures).toEqual([]);
 });

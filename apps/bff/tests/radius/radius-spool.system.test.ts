@@ -86,6 +86,18 @@ test('while all readers wait for main, 8 sign-ins have a thread and a connection
   await expect.poll(() => findMissingRecords(server, traffic)).toEqual([]);
 });
 
+test('a stop that ends in a kill, because the readers wait for main, loses no record', async () => {
+  await using traffic = startTraffic(0);
+  {
+    await using _accounting = await lockTable('radacct');
+    await expect.poll(() => countWaiting('SELECT panel_store_record')).toBe(SPOOLS.length);
+    await traffic.stop();
+    expect(await radius.stop()).toBe(false);
+  }
+  await radius.start();
+  await expect.poll(() => findMissingRecords(server, traffic)).toEqual([]);
+});
+
 test('a sync that hangs holds up no request, and one that has died is replaced', async () => {
   await using traffic = startTraffic();
   const [pid = NaN] = await waitFor(findSyncPrograms, { describe: 'one sync', until: (pids) => pids.length === 1 });

@@ -99,9 +99,16 @@ export class OrdinaryWork implements AsyncDisposable {
     }
   }
 
-  /** Stops each FreeRADIUS amid its traffic. Rejects if one does not stop within seconds. */
+  /**
+   * Stops each FreeRADIUS, and rejects if one has a thread that is stuck. The traffic ends first, because amid traffic the stop
+   * itself can hang a thread of 3.2.1.
+   */
   async stopRadius(): Promise<void> {
-    await Promise.all(this.#radius.map((radius) => radius.stop(RADIUS_STOP_MS)));
+    await this.traffic.stop();
+    for (const radius of this.#radius) {
+      if (!(await radius.stop(RADIUS_STOP_MS)))
+        throw new Error(`FreeRADIUS of ${radius.server.name} had to be killed.`);
+    }
   }
 
   /** Ends the work. FreeRADIUS ends with the testbed. */
