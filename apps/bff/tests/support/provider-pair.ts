@@ -25,7 +25,7 @@ const SUBSCRIBER = { username: 'anna', password: 'anna-password', service_id: 1 
 /** FreeRADIUS may first have to notice that a server is gone. */
 const RADIUS_STOP_SECONDS = 15;
 /** Shows where a record waits, where it should go, and why it does not. */
-const SHOW_ACCOUNTING = `set +e; find /var/spool/proxpanel-radius/[0-3] -type f -ls; grep ^host= /etc/freeradius/proxpanel/pg_service.conf
+const SHOW_ACCOUNTING = `set +e; find /var/spool/proxpanel-radius/{[0-3],set-aside} -type f -ls; grep ^host= /etc/freeradius/proxpanel/pg_service.conf
   tail -n 40 /var/log/freeradius/radius.log; journalctl -n 40 -u freeradius -u proxpanel`;
 
 export interface ProviderPair {
@@ -141,6 +141,9 @@ export async function expectEveryRecord(
   try {
     await expect.poll(findMissing, { timeout: 180_000, interval: 2_000 }).toEqual([]);
   } catch (error) {
+    const halfSessions =
+      'SELECT * FROM radacct WHERE connectinfo_start IS NULL OR connectinfo_stop IS NULL ORDER BY radacctid LIMIT 5';
+    report(await bash(members[0], `runuser -u postgres -- psql -XA proxpanel -c '${halfSessions}'`));
     for (const member of members) report(await bash(member, SHOW_ACCOUNTING));
     throw error;
   }
