@@ -8,6 +8,7 @@ import type { Host } from '@proxpanel/testbed/hosts';
 import { waitForWrites } from '@proxpanel/testbed/join-servers';
 import { makePair, type Pair } from '@proxpanel/testbed/pair';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { hostOf } from '../guarantees/site.ts';
 import { cli } from '../support/command-line.ts';
 import { findLostSales, startClerks, waitUntilRepliesWait } from '../support/confirmed-sales.ts';
 import { addGateway, waitForStop, waitUntilArmed } from '../support/cut-off.ts';
@@ -95,7 +96,7 @@ test('FreeRADIUS signs subscribers in and stores their accounting during a stop'
   // This router's firewall lets only RADIUS through. If it answered a probe, main would not count as cut off.
   const probes = `ip daddr ${testbed.network.gatewayAddress} meta l4proto { icmp, tcp } ct state new drop`;
   const firewall = `table ip router { chain output { type filter hook output priority 0; ${probes}; }; }`;
-  await runChecked(main.host.wrap(['nft', firewall]));
+  await runChecked(hostOf(main).wrap(['nft', firewall]));
   await using work = await startOrdinaryWork(pair);
   await Promise.all([testbed.cutHost(other), gateway.setCableCut(true)]);
   await waitForStop(panel);
