@@ -71,6 +71,7 @@ test('the update from 2.2.0 ends although a FreeRADIUS hangs, and loses no sign-
 test('systemd restarts a FreeRADIUS whose threads do not end, within seconds', { timeout: LONG_MS }, async () => {
   const [main] = await waitUntilProtected(pair.members);
   const psql = 'runuser -u postgres -- psql -XAt proxpanel -c';
+  // The sleep only holds the lock in the background, until the test cancels it.
   await bash(main, `systemd-run --quiet ${psql} 'BEGIN; LOCK TABLE radacct; SELECT pg_sleep(600)'`);
   const waiting =
     "SELECT count(*) FROM pg_stat_activity WHERE usename = 'proxpanel_radius' AND wait_event_type = 'Lock'";
