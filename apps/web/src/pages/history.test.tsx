@@ -101,6 +101,30 @@ test('new events wait behind a button, so that nothing moves while somebody read
   });
 });
 
+test('a second visit offers no button for the events that it is already loading', async () => {
+  const user = openPanel(address);
+  await screen.findByRole('button', { name: failover });
+  events = [event(0, { type: 'hold_ended', message: 'karim ended the hold on automatic failover.' }), ...events];
+  await screen.findByRole('button', { name: '1 new' });
+  const reply = Promise.withResolvers<void>();
+  server.use(
+    http.get('/api/cluster/events', async ({ request }) => {
+      await reply.promise;
+      return HttpResponse.json(eventReply(events, request.url));
+    }),
+  );
+  const pages = within(screen.getByRole('navigation', { name: 'Cluster' }));
+  await user.click(pages.getByRole('link', { name: 'Overview' }));
+  await screen.findByRole('region', { name: 'Servers and paths' });
+  await user.click(pages.getByRole('link', { name: 'History' }));
+  const list = await screen.findByRole('region', { name: 'History' });
+  expect(screen.queryByRole('button', { name: '1 new' })).toBeNull();
+  expect(list.getAttribute('aria-busy')).toBe('true');
+  reply.resolve();
+  await screen.findByRole('button', { name: /ended the hold/ });
+  expect(list.getAttribute('aria-busy')).toBe('false');
+});
+
 test('older events come page by page', async () => {
   const [newest = [], oldest = []] = [events.slice(0, 5), events.slice(5)];
   server.use(

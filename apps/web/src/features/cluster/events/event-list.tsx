@@ -38,7 +38,9 @@ export function EventList({ status }: { status: ClusterStatus }) {
   const pages = list.data?.pages ?? [];
   const events = pages.flatMap((page) => page.events);
   const isComplete = pages.every((page) => page.complete);
-  const newCount = list.isSuccess && !list.isPlaceholderData ? countNew(events, list.hasNextPage, status, filters) : 0;
+  // The list of another filter or of the last visit is about to be replaced. A button would vanish under the pointer.
+  const isReplacing = list.isPlaceholderData || list.isRefetching;
+  const newCount = list.isSuccess && !isReplacing ? countNew(events, list.hasNextPage, status, filters) : 0;
   const change = (part: EventView): void => {
     changeAddress((now) => addressOf({ ...viewOf(now), ...part }));
   };
@@ -50,12 +52,11 @@ export function EventList({ status }: { status: ClusterStatus }) {
       </div>
       <section
         aria-label={t`History`}
-        aria-busy={list.isPlaceholderData}
-        className={`relative min-w-0 rounded-lg border border-line bg-surface ${list.isPlaceholderData ? 'text-muted' : ''}`}
+        aria-busy={isReplacing}
+        className={`relative min-w-0 rounded-lg border border-line bg-surface ${isReplacing ? 'text-muted' : ''}`}
       >
         <NewEvents
           count={newCount}
-          busy={list.isRefetching}
           onShow={() => {
             void list.refetch().then(() => {
               top.current?.scrollIntoView();
@@ -116,17 +117,11 @@ function RowSkeletons() {
  * Shows the number of new events above the list. The list does not move, and the number stays visible while the person
  * scrolls.
  */
-function NewEvents({ count, busy, onShow }: { count: number; busy: boolean; onShow: () => void }) {
+function NewEvents({ count, onShow }: { count: number; onShow: () => void }) {
   return (
     <div role="status" className="sticky top-3 z-10 flex h-0 justify-center print:hidden">
       {count === 0 ? null : (
-        <Button
-          kind="primary"
-          compact
-          busy={busy}
-          className="-mt-3 self-start rounded-full! shadow-lg"
-          onClick={onShow}
-        >
+        <Button kind="primary" compact className="-mt-3 self-start rounded-full! shadow-lg" onClick={onShow}>
           <ArrowUp aria-hidden="true" className="size-4" />
           {t`${{ count: countText(count) }} new`}
         </Button>
