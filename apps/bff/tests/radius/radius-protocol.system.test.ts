@@ -236,14 +236,10 @@ test('after any other error the record is tried again', async () => {
 });
 
 test('on a full disk a record is not acknowledged', async () => {
-  // A directory in place of its work file keeps the reader from taking the link away.
   const files = SPOOLS.map(({ file }) => join(radius.spoolDirectory, file));
-  for (const file of files) {
-    await symlink(dirname(file), `${file}.work`);
-    await symlink('/dev/full', file);
-  }
+  for (const file of files) await symlink('/dev/full', file);
   const isAcknowledged = await start('full', '1');
-  for (const ending of ['', '.work']) for (const file of files) await rm(`${file}${ending}`);
+  for (const file of files) await rm(file);
   expect(isAcknowledged).toBe(false);
 });
 

@@ -39,7 +39,7 @@ export const SPOOL_DIRECTORIES = ['0', '1', '2', '3'] as const;
 export interface Spool {
   /** The first hexadecimal digit of its records' `acctuniqueid`. So all records of one session stay in one spool, in their order. */
   readonly digit: string;
-  /** The file that takes new records, relative to `spoolDirectory`. */
+  /** The file that takes new records, relative to `spoolDirectory`. pass-spool.pl gives it to the reader, by removing its `.new`. */
   readonly file: string;
   /** A pattern for the files that its reader delivers. */
   readonly pattern: string;
@@ -55,9 +55,9 @@ export interface Spool {
 export const SPOOLS: readonly Spool[] = SPOOL_DIRECTORIES.flatMap((directory, index) =>
   [0, 1, 2, 3].map((place): Spool => {
     const digit = (4 * index + place).toString(16);
-    if (place === 0) return { digit, file: `${directory}/detail`, pattern: `${directory}/detai*[l0-9a-f]` };
-    const file = `${directory}/detail-${digit}.records`;
-    return { digit, file, pattern: file };
+    if (place === 0) return { digit, file: `${directory}/detail.new`, pattern: `${directory}/detai*[l0-9a-f]` };
+    const pattern = `${directory}/detail-${digit}.records`;
+    return { digit, file: `${pattern}.new`, pattern };
   }),
 );
 

@@ -110,8 +110,9 @@ test('each file of a spool has one reader, also those of 2.2.0 and of radius-rep
   const readersOf = (file: string) => SPOOLS.filter(({ pattern }) => matchesGlob(file, pattern));
   expect(SPOOLS.map(({ digit }) => digit).join('')).toBe('0123456789abcdef');
   for (const spool of SPOOLS) {
-    expect(readersOf(spool.file)).toEqual([spool]);
-    expect(readersOf(`${spool.file}.work`)).toEqual([]);
+    const passed = spool.file.replace(/\.new$/, '');
+    expect(readersOf(passed)).toEqual([spool]);
+    for (const file of [spool.file, `${passed}.work`, `${passed}.tmp`]) expect(readersOf(file), file).toEqual([]);
   }
   for (const file of ['0/detail', '3/detail', '0/detail-09af', '0/detail-fa90'])
     expect(readersOf(file), file).toHaveLength(1);

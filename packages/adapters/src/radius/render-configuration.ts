@@ -5,6 +5,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import mainDatabase from './conf/main-database.conf';
 import modules from './conf/modules.conf';
 import monitoring from './conf/monitoring.conf';
+import passSpool from './conf/pass-spool.pl';
 import policy from './conf/policy.conf';
 import radiusd from './conf/radiusd.conf';
 import servers from './conf/servers.conf';
@@ -74,6 +75,7 @@ export function renderConfiguration(settings: RadiusSettings): ConfigurationFile
     ),
     file('dictionary', DICTIONARY),
     file('sync-spool.pl', syncSpool),
+    file('pass-spool.pl', passSpool),
     { name: 'pg_service.conf', text: renderServiceFile(settings) },
   ];
 }
