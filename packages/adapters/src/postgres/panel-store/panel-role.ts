@@ -175,7 +175,9 @@ async function grantPanelTables(session: Session, role: string): Promise<void> {
  */
 async function ensureRadiusRole(pool: DatabasePool, login: Login): Promise<void> {
   await inLockedTransaction(pool, RADIUS_ROLE_LOCK, async (session) => {
-    await ensureRole(session, login, 'ordinary');
+    // Iterations protect only a password that can be guessed, and this one has 256 bits. They would make sign-ins wait after a role
+    // change, when FreeRADIUS opens dozens of connections at once.
+    await ensureRole(session, login, 'ordinary', 1);
     if (!(await hasRadiusRights(session, login.user))) await grantRadiusRights(session, login.user);
   });
 }

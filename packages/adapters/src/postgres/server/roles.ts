@@ -4,7 +4,7 @@
  */
 import pg from 'pg';
 import type { Login } from '@proxpanel/contracts/cluster/peer';
-import { makeScramVerifier, scramVerifierMatches } from '../formats/scram-verifier.ts';
+import { DEFAULT_ITERATIONS, makeScramVerifier, scramVerifierMatches } from '../formats/scram-verifier.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 
@@ -116,10 +116,16 @@ function ensureRewindRights(pool: DatabasePool, user: string): Promise<void> {
  *
  * @returns true when something had to be changed.
  */
-export async function ensureRole(session: Queries, login: Login, kind: RoleKind): Promise<boolean> {
+export async function ensureRole(
+  session: Queries,
+  login: Login,
+  kind: RoleKind,
+  iterations: number = DEFAULT_ITERATIONS,
+): Promise<boolean> {
   const [row] = await session.query<RoleRow>(ROLE_SQL[kind], [login.user]);
-  if (row?.attributes_right === true && (await scramVerifierMatches(row.rolpassword, login.password))) return false;
-  const verifier = await makeScramVerifier(login.password);
+  if (row?.attributes_right === true && (await scramVerifierMatches(row.rolpassword, login.password, iterations)))
+    return false;
+  const verifier = await makeScramVerifier(login.password, iterations);
   const verb = row === undefined ? 'CREATE' : 'ALTER';
   await session.query(
     `${verb} ROLE ${pg.escapeIdentifier(login.user)} ${ATTRIBUTES[kind]} VALID UNTIL 'infinity' PASSWORD ${pg.escapeLiteral(verifier)}`,

@@ -9,9 +9,9 @@ import { clock, connect } from '../testing/test-database.ts';
 
 const password = `p'a"s\\s:w$o{rd} %&`;
 
-test('a verifier made here lets its password in, over the network, and no other', async () => {
+test.each([1, 4096])('a verifier of %i iterations lets its password in, and no other', async (iterations) => {
   await using server = await startPostgres();
-  const verifier = await makeScramVerifier(password);
+  const verifier = await makeScramVerifier(password, iterations);
   await server.query(`CREATE ROLE somebody LOGIN PASSWORD ${pg.escapeLiteral(verifier)}`);
   const login = async (given: string): Promise<void> => {
     const { host, port } = server;
@@ -26,10 +26,11 @@ test('a verifier made here lets its password in, over the network, and no other'
     "SELECT rolpassword FROM pg_authid WHERE rolname = 'somebody'",
   );
   expect(row?.rolpassword).toBe(verifier);
-  expect(await scramVerifierMatches(verifier, password)).toBe(true);
-  expect(await scramVerifierMatches(verifier, 'other')).toBe(false);
-  expect(await scramVerifierMatches('md5abc', password)).toBe(false);
-  await expect(makeScramVerifier('pässword')).rejects.toThrow(RangeError);
+  expect(await scramVerifierMatches(verifier, password, iterations)).toBe(true);
+  expect(await scramVerifierMatches(verifier, password, 2)).toBe(false);
+  expect(await scramVerifierMatches(verifier, 'other', iterations)).toBe(false);
+  expect(await scramVerifierMatches('md5abc', password, iterations)).toBe(false);
+  await expect(makeScramVerifier('pässword', iterations)).rejects.toThrow(RangeError);
 });
 
 test('roles and password file are made without the password ever standing in the log of a server that logs everything', async () => {
