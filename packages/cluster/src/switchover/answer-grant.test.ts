@@ -1,4 +1,5 @@
 /** Tests when main lets a candidate promote itself (docs/safety.md#grant). */
+import { setImmediate } from 'node:timers/promises';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -81,6 +82,29 @@ test('safety.md#grant: nobody may promote itself beside a main that may write', 
   await using dead = await aShutMain({ ...shutting, way: 'dead' });
   dead.context.memory.handover.end = null;
   expect(await answerGrant(dead.context, { ...question, received_lsn: '0/0' }, 2)).toMatchObject({ granted: true });
+});
+
+test('safety.md#grant: a view from before the demotion refuses nothing, and a dead main gets no second look', async () => {
+  const ask = async (way: MainsHandover['way']) => {
+    await using main = await aShutMain({ ...shutting, way });
+    const { context, outside } = main;
+    if (way === 'dead') context.memory.handover.end = null;
+    outside.seeDatabase('writable');
+    const look = async () => {
+      await setImmediate();
+      outside.seeDatabase('recovery');
+      return outside.database;
+    };
+    return await answerGrant({ ...context, database: { ...context.database, look } }, question, 2);
+  };
+  expect(await ask('demote')).toMatchObject({ granted: true });
+  expect(await ask('dead')).toMatchObject({ granted: false, reason: 'The database still takes writes.' });
+});
+
+test('safety.md#grant: the grant waits for no look at a database that is known to be shut', async () => {
+  await using main = await aShutMain();
+  const database = { ...main.context.database, look: () => Promise.reject(new Error('looked')) };
+  expect(await answerGrant({ ...main.context, database }, question, 2)).toMatchObject({ granted: true });
 });
 
 test.each(['grant', 'withdraw'])(

@@ -25,6 +25,9 @@ export async function answerGrant(
 ): Promise<GrantReply> {
   if (callerNodeId !== body.candidate_node_id) return refused('A server may ask for its own promotion alone.');
   recordContact(context, body.candidate_node_id);
+  // The view may be from before the database was shut: on a busy machine, the candidate can ask before the next look has ended.
+  const isShut = context.memory.handover.end?.operationId === body.operation_id;
+  if (isShut && context.database.view().state === 'writable') await context.database.look();
   let reason: string | null = 'This switchover is not running here.';
   await changeHandover(context, 'main', body.operation_id, (handover) => {
     reason = refusal(context, handover, body);
