@@ -1,5 +1,4 @@
 /** Tests when main lets a candidate promote itself (docs/safety.md#grant). */
-import { setImmediate } from 'node:timers/promises';
 import type { Operation } from '@proxpanel/contracts/cluster/operations';
 import { expect, test } from 'vitest';
 import type { MainsHandover } from '../ports/handover-schema.ts';
@@ -90,10 +89,9 @@ test('safety.md#grant: a view from before the demotion refuses nothing, and a de
     const { context, outside } = main;
     if (way === 'dead') context.memory.handover.end = null;
     outside.seeDatabase('writable');
-    const look = async () => {
-      await setImmediate();
+    const look = () => {
       outside.seeDatabase('recovery');
-      return outside.database;
+      return Promise.resolve(outside.database);
     };
     return await answerGrant({ ...context, database: { ...context.database, look } }, question, 2);
   };
