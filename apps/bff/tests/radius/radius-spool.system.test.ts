@@ -118,7 +118,7 @@ test('a stop that ends in a kill, because the readers wait for main, loses no re
   await expect.poll(() => findMissingRecords(server, traffic)).toEqual([]);
 });
 
-test.each(['sync-spool.pl', 'pass-spool.pl'])('%s holds up no request if it hangs, and is replaced', async (name) => {
+test.each(['sync-spool.pl', 'pass-spool.pl'])('a hung %s blocks no request; a dead one is replaced', async (name) => {
   await using traffic = startTraffic();
   const find = () => findPrograms(name);
   const [pid = NaN] = await waitFor(find, { describe: 'one program', until: (pids) => pids.length === 1 });
