@@ -453,6 +453,12 @@ show_ports() {
   say 'The set-up changes no firewall. Let only the other server reach PostgreSQL and Redis: see docs/security.md#ports.'
 }
 
+# The last steps of a set-up in any role.
+conclude() {
+  show_list
+  show_ports
+}
+
 remember_radius_choice() {
   case $DRY_RUN,$RADIUS in
     no,no) touch "$NO_RADIUS_FILE" ;;
@@ -498,16 +504,15 @@ start_panel
 correct_address
 if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
 set_up_radius
-if [[ -n $MAIN ]]; then show_list && show_ports && exit; fi
+if [[ -n $MAIN ]]; then conclude && exit; fi
 notice_restore
 case $(role) in
   main) say 'This server is main already.' ;;
-  secondary) say 'This server is a secondary already.' && show_list && show_ports && exit ;;
+  secondary) say 'This server is a secondary already.' && conclude && exit ;;
   *) change 'A new cluster with this server as main' become_main ;;
 esac
 apply_tls
 # Scripts take the join token from the last line.
-show_list
-show_ports
+conclude
 show_restore_notes
 if [[ $DRY_RUN == no ]]; then show_line; fi
