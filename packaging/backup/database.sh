@@ -34,18 +34,46 @@ dump_roles() {
     s/^(GRANT .*) GRANTED BY .*;$/\1;/'
 }
 
-# Writes database.dump and rows.txt from one snapshot, so they agree while the panel writes.
+# Ends the dump's sessions when replay has waited for a second, and ends with them. PostgreSQL itself would wait 30 s, and a
+# secondary that lags holds back a switchover (docs/safety.md#reports).
+GIVE_WAY_TO_REPLAY="
+  DO \$\$ DECLARE waits int := 0; BEGIN
+    WHILE pg_is_in_recovery() AND EXISTS (SELECT FROM pg_stat_activity WHERE application_name = 'proxpanel-dump') LOOP
+      waits := CASE WHEN EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+        AND (wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%')) THEN waits + 1 ELSE 0 END;
+      PERFORM pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = 'proxpanel-dump' AND waits > 5;
+      COMMIT;
+      PERFORM pg_sleep(0.2);
+    END LOOP;
+  END \$\$"
+
+# Writes database.dump and rows.txt from one snapshot, so they agree while the panel writes. A dump of the maximum size is cut off.
 dump_database() { # directory, maximum size in bytes
-  local snapshot line='' requests replies code=0
+  local snapshot line='' session code=0
   coproc SESSION { query proxpanel; }
-  exec {requests}>&"${SESSION[1]}" {replies}<&"${SESSION[0]}"
-  say "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT pg_export_snapshot(); $COUNT_ROWS SELECT 'end';" >&"$requests"
-  read -r -u "$replies" snapshot || fail 'PostgreSQL gave no snapshot.'
-  while IFS= read -r -u "$replies" line && [[ $line != end ]]; do say "$line"; done >"$1/rows.txt"
+  exec {REQUESTS}>&"${SESSION[1]}" {REPLIES}<&"${SESSION[0]}"
+  # The counts use no index, so that a damaged one does not stop the backup.
+  say "SET application_name = 'proxpanel-dump'; SET enable_indexonlyscan = off;
+    BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT pg_export_snapshot(); $COUNT_ROWS SELECT 'end';" >&"$REQUESTS"
+  read -r -u "$REPLIES" snapshot || fail 'PostgreSQL gave no snapshot.'
+  # Without this line's redirections, it would keep the session alive for which it waits.
+  (exec {REQUESTS}>&- {REPLIES}<&- &>/dev/null && query postgres <<<"$GIVE_WAY_TO_REPLAY") &
+  while IFS= read -r -u "$REPLIES" line && [[ $line != end ]]; do say "$line"; done >"$1/rows.txt"
   [[ $line == end ]] || fail 'The rows could not be counted.'
-  in_database nice -n 19 pg_dump --format=custom --snapshot="$snapshot" --lock-wait-timeout=60s proxpanel |
-    head --bytes="$2" >"$1/database.dump" || code=$?
-  (($(stat --format=%s "$1/database.dump") < $2)) || fail_for_space
-  ((code == 0)) || fail 'pg_dump did not finish.'
-  say '\quit' >&"$requests"
+  in_database env PGAPPNAME=proxpanel-dump nice -n 19 \
+    pg_dump --format=custom --snapshot="$snapshot" --lock-wait-timeout=60s proxpanel | head --bytes="$2" >"$1/database.dump" || code=$?
+  ((code == 0 || $(stat --format=%s "$1/database.dump") == $2)) || fail 'pg_dump did not finish.'
+  session=${SESSION_PID:-}
+  end_snapshot
+  # Bash has only one coprocess at a time.
+  if [[ -n $session ]]; then wait "$session" || true; fi
+}
+
+# Releases its locks. psql ends when its input does.
+end_snapshot() {
+  if [[ -z ${REQUESTS:-} ]]; then return; fi
+  local input=${SESSION[1]:-}
+  exec {REQUESTS}>&- {REPLIES}<&-
+  if [[ -n $input ]]; then exec {input}>&-; fi
+  REQUESTS=''
 }

@@ -8,11 +8,14 @@ MARKER=.proxpanel-backup-$SERVER
 LOCK=/run/proxpanel-backup.lock
 
 take_lock() {
+  local lock
   if [[ -n ${LOCKED:-} ]]; then return; fi
-  exec {LOCKED}>>"$LOCK"
-  if flock --nonblock "$LOCKED"; then return; fi
-  say 'Waiting for the backup that is running.'
-  flock --wait "$MAX_STEP_SECONDS" "$LOCKED" || fail 'An earlier backup is still running.'
+  exec {lock}>>"$LOCK"
+  if ! flock --nonblock "$lock"; then
+    say 'Waiting for the backup that is running.'
+    flock --wait "$MAX_STEP_SECONDS" "$lock" || fail 'An earlier backup is still running.'
+  fi
+  LOCKED=$lock
 }
 
 # Sets MARKED_KEEP and MARKED_RECIPIENT. Each is empty if the marker has none.
@@ -69,11 +72,14 @@ disks_of() { # path
   timeout 60 lsblk --inverse --noheadings --raw --output TYPE,NAME "$device" | grep '^disk ' || true
 } 2>/dev/null
 
+is_on_database_disk() { # directory
+  local data
+  data=$(data_path </dev/null) && grep -qxFf <(disks_of "$data") <(disks_of "$1")
+}
+
 # Only a remark, because the admin may copy the files elsewhere.
 remark_on_shared_disk() {
-  local data
-  data=$(data_path </dev/null) || return 0
-  if grep -qxFf <(disks_of "$data") <(disks_of "$DIRECTORY"); then
+  if is_on_database_disk "$DIRECTORY"; then
     say "$DIRECTORY is on the same disk as the database, and would be lost with it. Copy the backups to another machine."
   fi
 }

@@ -1,64 +1,83 @@
-# shellcheck shell=bash disable=SC2154 # a part of proxpanel-backup
-# Makes one backup, prunes old ones, and tells the panel.
+# shellcheck shell=bash disable=SC2034,SC2154 # a part of proxpanel-backup
+# Makes one backup, and tells the panel.
 
 # An encrypted backup is dumped and tested here. The name is fixed, so the next run removes what a crash has left.
 CLEAR_WORK=/var/cache/proxpanel-clear-dump
+TRY=${PROXPANEL_BACKUP_TRY:-1}
+# The candidate of a switchover ends its clients before its panel shows the change.
+PAUSE_SECONDS=60
 
-tell_panel() { in_panel proxpanel-cluster "$1" --server "$SERVER" "${@:2}" </dev/null; }
+tell_panel() { in_panel proxpanel-cluster backup-report --server "$SERVER" "$@" </dev/null; }
 
-# The other programs' messages may quote rows, so they stay in the log.
-end_run() {
+# Sets TURN to `main`, `secondary`, or `nobody` and the reason. The panel waits for a role change to end.
+await_turn() {
+  TURN=$(in_panel proxpanel-cluster backup-turn </dev/null) || fail 'The panel does not say whether this server may be backed up.'
+  TURN=${TURN%%$'\n'*}
+}
+
+run_again() { exec "$LIBRARY/proxpanel-backup" run "$DIRECTORY"; }
+
+# A role change and replay end a dump without warning, and pg_dump cannot tell them from other faults. So every failure gets a
+# second try while READING is `yes` or `rows`. The other programs' messages may quote rows, so they stay in the log.
+end_try() {
   local code=$?
-  if [[ -n ${LOCKED:-} ]]; then rm -rf "$CLEAR_WORK" || true; fi
-  if ((code != 0)); then tell_panel backup-failed -- "${FAILURE:-It ended with exit code $code.}" || true; fi
-  if [[ -n $PARTIAL ]]; then rm -rf "$PARTIAL"; fi
+  end_snapshot
+  if [[ -n ${LOCKED:-} ]]; then rm -rf "$CLEAR_WORK" ${PARTIAL:+"$PARTIAL"} || true; fi
+  if ((code == 0)); then return; fi
+  if [[ $READING != no ]] && ((TRY == 1)); then
+    say "Trying once more in $PAUSE_SECONDS s."
+    exec {LOCKED}>&-
+    sleep "$PAUSE_SECONDS"
+    export PROXPANEL_BACKUP_TRY=2
+    run_again
+  fi
+  if [[ $READING == rows ]]; then in_panel proxpanel-cluster find-damage </dev/null || true; fi
+  tell_panel failed --reason="${FAILURE:-It ended with exit code $code.}" || true
 }
 
-fail_for_space() { # the directory that is being written; WORK at first
-  [[ ${1:-$WORK} != "$CLEAR_WORK" ]] || fail "$CLEAR_WORK has too little free space for the dump, before it is encrypted."
-  fail "$DIRECTORY has too little free space. Free some, or keep fewer backups."
+# systemd stops the service for a shutdown, which must not wait for a report, and for an update or `off`. After many hours, it is
+# the service's time limit.
+end_by_signal() {
+  READING=no
+  if grep -qs '/proxpanel-backup\.service$' /proc/self/cgroup && ((SECONDS < MAX_STEP_SECONDS)); then exit 0; fi
+  fail 'It was interrupted.'
 }
 
-# Leaves a tenth of the disk free, or 5 GiB of a large one. While the archive is packed, its members are there twice.
-max_bytes_in() { # directory
-  local size free others
-  read -r size free < <(df --block-size=1 --output=size,avail "$1" | tail -1)
-  others=$(du --summarize --bytes "$1" | cut -f1)
-  say $(((free - others - (size / 10 < 5 * 2 ** 30 ? size / 10 : 5 * 2 ** 30)) / 2))
-}
-
-is_key_proven() { [[ -z $RECIPIENT || $RECIPIENT == "$PROVEN" ]]; }
-
-# Only a verified backup gets such a name. The one just made stays even if the clock was set back. Backups of another
-# PostgreSQL stay too: a reinstalled server has the old host name, and may have none of the old data. Until the key is proven,
-# the backups from before it may be the only ones that anybody can open.
-prune() { # how many others stay, the backup just made
-  local file index files=()
-  for file in proxpanel-*.tar; do
-    if [[ $file =~ ^proxpanel-[0-9]{8}T[0-9]{6}Z-"$SERVER"(\.encrypted)?\.tar$ && -f $file && ! -L $file && $file != "${2:-}" &&
-      $(manifest_number "$file" system_identifier 2>/dev/null) == "$SYSTEM_IDENTIFIER" ]]; then
-      if is_key_proven || [[ $(recipient_of_archive "$file") == "$RECIPIENT" ]]; then files+=("$file"); fi
-    fi
+write_dump() {
+  local limit
+  while :; do
+    limit=$(max_bytes_in "$WORK")
+    ((limit > 0)) || fail_for_space "$WORK"
+    dump_database "$WORK" "$limit"
+    if (($(stat --format=%s "$WORK/database.dump") < limit)); then return; fi
+    rm "$WORK/database.dump"
+    require_room "$WORK" $(($(bytes_in "$WORK") + limit * 5 / 2))
   done
-  for ((index = 0; index < ${#files[@]} - $1; index++)); do rm "${files[index]}"; done
 }
 
 # Writes the clear $WORK/backup.tar.
 write_archive() {
-  local limit database_bytes
-  (($(max_bytes_in "$WORK") > 0)) || fail_for_space
+  local before=${RECIPIENT:-}
+  READING=yes
+  DATABASE_BYTES=$(query postgres <<<"SELECT pg_database_size('proxpanel')") || fail 'PostgreSQL does not answer.'
+  plan_room "$DATABASE_BYTES"
+  require_room "$WORK" 1
   print_panel_file >"$WORK/panel.tar.gz" || fail 'The key and the uploads could not be saved.'
   dump_roles >"$WORK/roles.sql" || fail 'The roles could not be saved.'
-  database_bytes=$(query postgres <<<"SELECT pg_database_size('proxpanel')")
-  limit=$(max_bytes_in "$WORK")
-  ((limit > 0)) || fail_for_space
-  dump_database "$WORK" "$limit"
-  pack_archive "$WORK" "$database_bytes" || fail "The archive could not be written in $(realpath "$WORK")."
+  READING=rows
+  write_dump
+  READING=yes
+  # Main may have turned encryption on since this server looked.
+  read_recipient
+  [[ $RECIPIENT == "$before" ]] || fail "The cluster's recipient has changed during the dump."
+  READING=no
+  pack_archive "$WORK" "$DATABASE_BYTES" || fail "The archive could not be written in $(realpath "$WORK")."
 }
 
 save_clear() { # name
   WORK=$PARTIAL
   write_archive
+  require_room_for_test "$DATABASE_BYTES"
   mv --no-target-directory "$WORK/backup.tar" "$1"
   test_archive "$1"
 }
@@ -74,32 +93,56 @@ refuse_clear_work_in() { # directory
 save_encrypted() { # name
   require_usable_recipient "$RECIPIENT"
   refuse_clear_work_in "$DIRECTORY"
-  (($(max_bytes_in "$PARTIAL") > 0)) || fail_for_space "$PARTIAL"
+  require_room "$PARTIAL" 1
   WORK=$CLEAR_WORK
   mkdir "$WORK" || fail "$WORK cannot be created."
   write_archive
-  (($(max_bytes_in "$PARTIAL") > $(stat --format=%s "$WORK/backup.tar"))) || fail_for_space "$PARTIAL"
+  require_room "$PARTIAL" $((2 * $(stat --format=%s "$WORK/backup.tar")))
   encrypt_archive "$WORK/backup.tar" "$PARTIAL" "$RECIPIENT" || fail "The encrypted archive could not be written in $DIRECTORY."
+  require_room_for_test "$DATABASE_BYTES"
   mv --no-target-directory "$PARTIAL/backup.tar" "$1"
   test_archive "$WORK/backup.tar"
   check_checksums "$1"
 }
 
-make_backup() { # directory
-  local file unverified suffix
-  DIRECTORY=$(realpath --canonicalize-missing --no-symlinks -- "$1") PARTIAL=''
-  trap end_run EXIT
-  take_lock
-  rm -rf "$CLEAR_WORK"
+# Ends the program if this server makes no backup now.
+take_turn() {
+  await_turn
+  if [[ $TURN != nobody* ]]; then return; fi
+  # From now on the directory is refused by an older program, also after a roll-back.
+  if [[ -n ${RECIPIENT:-} ]]; then (open_directory) 2>/dev/null || true; fi
+  say "No backup now, because ${TURN#nobody }."
+  exit 0
+}
+
+read_server() {
+  READING=yes
+  if ((TRY == 2)); then take_turn; fi
   find_postgres
   read_recipient
   if [[ $IN_RECOVERY == t ]]; then
-    # From now on the directory is refused by an older program, also after a roll-back. Its faults matter only on main.
-    if [[ -n $RECIPIENT ]]; then (open_directory) 2>/dev/null || true; fi
-    say 'No backup now: this server makes them while it is main.'
-    return
+    CAUTIOUS=yes
+    take_turn
+    read_recipient
   fi
   SYSTEM_IDENTIFIER=$(query postgres <<<'SELECT abs(system_identifier) FROM pg_control_system()')
+  READING=no
+}
+
+make_backup() { # directory
+  local file unverified suffix
+  DIRECTORY=$(realpath --canonicalize-missing --no-symlinks -- "$1") PARTIAL='' READING=no
+  trap end_try EXIT
+  trap end_by_signal TERM
+  trap 'READING=no; fail "It was interrupted."' INT HUP
+  trap 'fail "One of its programs has ended early."' PIPE
+  take_lock
+  rm -rf "$CLEAR_WORK"
+  read_server
+  if [[ ${PROXPANEL_BACKUP_DEFAULT:-} == yes ]]; then
+    CAUTIOUS=yes
+    prepare_default_directory
+  fi
   open_directory
   PARTIAL=.proxpanel-partial-$SERVER
   rm -rf "$PARTIAL"
@@ -121,6 +164,13 @@ make_backup() { # directory
     say 'Try your saved key once on main. Until then, no backup from before it is pruned:'
     say "  proxpanel-backup verify $(printf %q "$DIRECTORY/$file") --key KEYFILE"
   fi
-  tell_panel backup-done --tool pg_dump --size "$(stat --format=%s "$file")" --verified ||
-    fail 'The backup is good, but the panel could not record it.'
+  report_success "$(stat --format=%s "$file")"
+}
+
+# Main may be changing, or have died a moment ago.
+report_success() { # size
+  if tell_panel verified --size "$1"; then return; fi
+  sleep "$PAUSE_SECONDS"
+  await_turn
+  tell_panel verified --size "$1" || fail 'The backup is good, but the panel could not record it.'
 }

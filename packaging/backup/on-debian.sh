@@ -16,6 +16,8 @@ test_restore() {
     /bin/bash "$LIBRARY/test-restore.sh" "$VERSION" "$@"
 }
 
+test_path() { say /var/tmp; }
+
 data_path() { in_database pg_conftool -s "$VERSION" "$CLUSTER" show data_directory; }
 
 install_program() { PROGRAM=/usr/sbin/proxpanel-backup; }

@@ -31,6 +31,9 @@ test_restore() {
     timeout "$MAX_STEP_SECONDS" bash -c "$(<"$LIBRARY/test-restore.sh")" test-restore "$VERSION" "$@"
 }
 
+# Where this host keeps the files that a container writes.
+test_path() { timeout 60 docker info --format '{{.DockerRootDir}}'; }
+
 # Where this host keeps the database's volume.
 data_path() {
   timeout 60 docker inspect --format '{{range .Mounts}}{{println .Destination .Source}}{{end}}' proxpanel-db |

@@ -10,21 +10,22 @@ ENV_FILE=/etc/proxpanel/panel.env
 # The time limit of each step that reads or writes the whole database.
 MAX_STEP_SECONDS=21600
 # here.sh is on-debian.sh or on-docker.sh.
-for part in here database key recipient archive directory verify make schedule restore undelete; do
+for part in here database key recipient archive directory room verify make schedule restore undelete; do
   # shellcheck source=/dev/null
   source "$LIBRARY/$part.sh"
 done
 
 usage() {
   cat <<'USAGE'
-usage: proxpanel-backup on DIRECTORY          backs up now and every night; run it on each server
+usage: proxpanel-backup on [DIRECTORY]        backs up now and every night; run it on each server
        proxpanel-backup off                   ends the nightly backups, and keeps the files
-       proxpanel-backup run DIRECTORY         backs up now, if this server is main
+       proxpanel-backup run [DIRECTORY]       backs up now
        proxpanel-backup verify FILE           restores into a temporary PostgreSQL, and checks it
        proxpanel-backup restore FILE ADDRESS  makes this new server main of a new cluster
        proxpanel-backup undelete FILE NAME... brings deleted subscribers back; run it on main
        proxpanel-backup undelete FILE --deleted-after TIME
 
+Without DIRECTORY, it is the timer's; at first /var/backups/proxpanel.
   --keep COUNT     on: how many of this server's backups stay; 7 at first
   --no-timer       on: your own scheduler calls `run`
   --encrypt        on: makes a key and shows it once, unless the cluster encrypts already
@@ -35,6 +36,7 @@ usage: proxpanel-backup on DIRECTORY          backs up now and every night; run 
   --key FILE       verify, restore, undelete: the file with the key of an encrypted backup
   --apart          restore: although the old cluster still answers
   --no-radius      restore: does not set up FreeRADIUS
+  --no-https       restore: does not turn on https
   --deleted-after TIME
                    undelete: such as "2027-03-04 14:30", "yesterday 14:30" or "2 hours ago"
   --dry-run        undelete: lists the subscribers, and changes nothing
@@ -75,12 +77,12 @@ while shift && (($# > 0)); do
       [[ -n $KEY_FILE ]] || fail '--key needs the name of a file.'
       ;;
     restore,--apart) RESTORE_OPTIONS+=("$1") ;;
-    restore,--no-radius) SETUP_OPTIONS+=("$1") ;;
+    restore,--no-radius | restore,--no-https) SETUP_OPTIONS+=("$1") ;;
     undelete,--deleted-after | undelete,--deleted-after=*)
       if [[ $1 == *=* ]]; then DELETED_AFTER=${1#*=}; else DELETED_AFTER=${2:-} && shift; fi
       [[ $DELETED_AFTER == [!-]* ]] || fail '--deleted-after needs a time, such as "yesterday 14:30".'
       ;;
-    undelete,--dry-run) DRY_RUN=yes ;;
+    undelete,--dry-run | set-up,--dry-run) DRY_RUN=yes ;;
     undelete,--yes) CONFIRMED=yes ;;
     undelete,--) OPERANDS+=("${@:2}") && break ;;
     "$COMMAND",-*) fail "$COMMAND has no option $1; see --help." ;;
@@ -88,9 +90,12 @@ while shift && (($# > 0)); do
   esac
 done
 case $COMMAND,${#OPERANDS[@]} in
-  on,1) action=turn_on ;;
+  on,[01]) action=turn_on ;;
   off,0) action=turn_off ;;
-  run,1) action=run_backup ;;
+  run,[01]) action=run_backup ;;
+  # For proxpanel-setup and the package's update.
+  set-up,0) action=set_up_default ;;
+  undo-set-up,0) action=undo_default ;;
   verify,1) action=verify_backup ;;
   restore,2) action=restore_backup ;;
   undelete,[1-9]*) action=undelete_subscribers ;;

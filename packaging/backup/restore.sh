@@ -68,6 +68,8 @@ restore_backup() { # archive, address
   if [[ -n $RECIPIENT ]]; then say "New backups will be encrypted to $RECIPIENT."; fi
   as_panel timeout 60 rm -f "$SCHEDULE_FILE"
   in_panel mv "$STAGED" "$ENV_FILE"
-  say "The data is restored. After the set-up, turn on backups, https and the outside monitor again."
+  say "The data is restored. After the set-up, set up the outside monitor again."
   in_panel proxpanel-setup "$2" "${SETUP_OPTIONS[@]}" || fail "Correct the cause above, and run: $SETUP $2 ${SETUP_OPTIONS[*]}"
+  # With docker, the set-up cannot reach this host's systemd. The join token stays the last line of standard output.
+  if [[ $SETUP == docker* ]]; then set_up_default >&2; fi
 }

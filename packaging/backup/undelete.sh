@@ -10,7 +10,7 @@ export_rows() { # archive, script
   file=$(mktemp -p /var/tmp)
   exec {ROWS}>"$file"
   rm "$file"
-  if test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$@") | gzip --fast >&"$ROWS"; then return; fi
+  if test_restore "$(manifest_number "$1" database_bytes)" no < <(test_input "$@") | gzip --fast >&"$ROWS"; then return; fi
   first=$(zcat "/dev/fd/$ROWS" | head -1) || true
   if [[ $first == 'refused '* ]]; then fail "There is too little free space for the test restore. ${first#refused }"; fi
   fail 'The test restore did not finish. Nothing was changed.'

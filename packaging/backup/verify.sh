@@ -16,7 +16,7 @@ test_input() { # archive, queries
 test_archive() { # archive
   local found key
   check_archive "$1"
-  if ! found=$(test_restore "$(manifest_number "$1" database_bytes)" < <(test_input "$1" "$COUNT_ROWS $SAMPLE_SECRETS")); then
+  if ! found=$(test_restore "$(manifest_number "$1" database_bytes)" "$CAUTIOUS" < <(test_input "$1" "$COUNT_ROWS $SAMPLE_SECRETS")); then
     if [[ $found == 'refused '* ]]; then fail "There is too little free space for the test restore. ${found#refused }"; fi
     fail 'The test restore did not finish.'
   fi

@@ -455,6 +455,7 @@ show_ports() {
 
 # The last steps of a set-up in any role.
 conclude() {
+  start_backups
   show_list
   show_ports
 }

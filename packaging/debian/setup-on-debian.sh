@@ -136,6 +136,17 @@ COMMANDS
   [[ $(grep -c '^OK' <<<"$answers") -eq 3 ]] || fail "Redis refused its settings: $answers"
 }
 
+# The cluster works without backups, so a failure here must not hide the join token.
+start_backups() {
+  if [[ $DRY_RUN == yes ]]; then
+    proxpanel-backup set-up --dry-run || true
+  elif ! proxpanel-backup set-up; then
+    say 'Nightly backups are NOT on. Correct the cause above, and run: proxpanel-backup on'
+  elif systemctl is-enabled --quiet proxpanel-backup.timer 2>/dev/null; then
+    LIST_OPTIONS+=(--await-backups)
+  fi
+}
+
 panel_runs() { systemctl is-active --quiet proxpanel; }
 
 # systemd reads the variables some time before the panel writes its lock. On a busy machine, this may take seconds.
@@ -237,6 +248,7 @@ undo() {
   if may_leave || in_recovery; then change "PostgreSQL $VERSION: follow no other server, take writes" stand_alone; fi
   if [[ $(count_slots) != 0 ]]; then change "PostgreSQL $VERSION: keep no WAL for other servers" drop_slots; fi
   undo_radius
+  if [[ $DRY_RUN == no ]]; then proxpanel-backup undo-set-up; fi
   change 'The service proxpanel: stop, disable' systemctl disable --now --quiet proxpanel
   if [[ -e $POSTGRES_FILE || -e $POSTGRES_FILE.undone ]]; then
     change "PostgreSQL $VERSION: its old settings, restart" restore_postgres

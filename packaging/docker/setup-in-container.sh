@@ -24,6 +24,8 @@ first_line_of() {
 find_postgres() { VERSION=15 CLUSTER=main PORT=5432; }
 configure_postgres() { :; }
 enable_checksums() { :; }
+# The host's timer makes them. The set-up list names the command.
+start_backups() { :; }
 make_login() { DATABASE_PASSWORD=$(first_line_of /var/lib/proxpanel-db/password); }
 configure_redis() { REDIS_PASSWORD=$(first_line_of /var/lib/proxpanel-redis/password); }
 count_own_subscribers() { /usr/lib/proxpanel/ask-agent count subscribers 2>/dev/null; }

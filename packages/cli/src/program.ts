@@ -31,6 +31,7 @@ import { actorOfHost, ownerOf, switchToOwnerOf, readCliEnvironment } from './cli
 import { openPanel, type HostPanel } from './open-panel.ts';
 import { runArbiterCheck } from './commands/arbiter-check.ts';
 import { runBackup } from './commands/backup.ts';
+import { addBackupSteps } from './commands/backup-steps.ts';
 import { runDoctor, type DoctorOptions } from './commands/doctor.ts';
 import { addHttpsCommand } from './commands/https.ts';
 import { addImportCommand, runImport, type ImportFlags } from './commands/import.ts';
@@ -373,6 +374,11 @@ program
   .option('--beside-real-ones', 'although the panel has subscribers that were not made up', false)
   .action((options: SeedOptions) => runSeed(readCliEnvironment(givenEnvFile()), terminal, options));
 
+addBackupSteps(program, {
+  readEnvironment: () => readCliEnvironment(givenEnvFile()),
+  withPanel,
+  say: (line) => terminal.say(line),
+});
 addUndeleteCommands(program, {
   readEnvironment: () => readCliEnvironment(givenEnvFile()),
   setExitCode: (code) => void (exitCode = code),

@@ -69,6 +69,7 @@ export const eventTypeSchema = z.enum([
   'main_no_longer_alone',
   'sales_stopped',
   'sales_resumed',
+  'secondary_backup',
   /** A journal has the rest under an older type, for the same reason. */
   'hook_ran',
   'damage_found',

@@ -73,9 +73,19 @@ if [ ! -e /etc/proxpanel/panel.env ]; then
   exit 0
 fi
 switch_redis_to_snapshots || echo 'To try that again, run: dpkg-reconfigure proxpanel' >&2
+# A migration would wait for a dump, and so would every query behind it.
+backup_state=$(systemctl is-active proxpanel-backup.service) || true
+if [ "$backup_state" = activating ]; then systemctl stop proxpanel-backup.service; fi
 if systemctl is-active --quiet proxpanel.service; then
   restart_panel
 else
   refresh_radius
   deb-systemd-invoke start proxpanel.service
+fi
+if [ "$backup_state" = activating ]; then
+  systemd-run --quiet --collect --on-active=15min systemctl start --no-block proxpanel-backup.service || true
+fi
+# After `proxpanel-setup --undo`, the panel is disabled.
+if systemctl is-enabled --quiet proxpanel.service; then
+  proxpanel-backup set-up >&2 || echo 'Nightly backups are not on. To turn them on, run: proxpanel-backup on' >&2
 fi

@@ -3,7 +3,7 @@
  * calls two of these routes itself.
  */
 import type { ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
-import { dismissDamage } from '@proxpanel/cluster/observing/damage';
+import { dismissDamage, findDamage } from '@proxpanel/cluster/observing/damage';
 import { issueScriptCredential } from '@proxpanel/cluster/scripts/issue-script-credential';
 import { SETUP_SCRIPT_NAME, refuseWhileScriptRuns, startScript } from '@proxpanel/cluster/scripts/join-script';
 import { makeSetupScript } from '@proxpanel/cluster/scripts/make-script';
@@ -35,6 +35,10 @@ export function registerClusterScriptRoutes(register: Register, context: Cluster
   });
   register('rejoin', ({ body }) => status.after(() => rejoinNode(context, body)));
   register('cloneAgain', ({ body, user }) => status.after(() => cloneAgain(context, body, user.username)));
+  register('findDamage', async () => {
+    await status.after(() => findDamage(context));
+    return { ok: true as const };
+  });
   register('dismissDamage', async ({ user }) => {
     await status.after(() => dismissDamage(context, user.username));
     return { ok: true as const };

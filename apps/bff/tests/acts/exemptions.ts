@@ -33,7 +33,7 @@ export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
       'renameNode',
       'changeAddress',
     ] as const),
-    ...(['settleLines', 'namePanel', 'dismissDamage', 'renewScript', 'scriptPhase'] as const),
+    ...(['settleLines', 'namePanel', 'findDamage', 'dismissDamage', 'renewScript', 'scriptPhase'] as const),
     ...(['heartbeat', 'prepare', 'grant', 'discard', 'promise', 'confirmMain', 'announce'] as const),
     ...(['noteServing', 'noteHold', 'noteChange'] as const),
   ],
@@ -75,9 +75,11 @@ export const EXEMPT_LOOPS: ByReason<string> = {
 export const EXEMPT_COMMANDS: ByReason<string> = {
   'It writes only through endpoints.': names(`
     promote, demote, hold, resume, confirm-off, claim-main, sell-anyway, rename, tls, forward-writes, hand-over, setup-main, join, leave, rejoin,
-    clone-again, dismiss-damage, set-address, install-on-all, backup-done, backup-failed, prefer, schedule, auto-promote`),
+    clone-again, dismiss-damage, set-address, install-on-all, backup-done, backup-failed, backup-report,
+    find-damage, prefer, schedule, auto-promote`),
   [WRITES_NO_ROW]: names(`
-    status, doctor, arbiter-check, backup, restore-notes, old-data, radius, https, undelete-script, setup-list`),
+    status, doctor, arbiter-check, backup, restore-notes, old-data, radius, https, undelete-script, setup-list, backup-turn,
+    backup-choice`),
   'FreeRADIUS stores its records, like any others.': ['radius-replay'],
   'It makes a server that is in no cluster.': ['restore'],
 };

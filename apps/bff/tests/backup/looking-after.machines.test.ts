@@ -15,7 +15,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 
 const LIMIT_MS = 240_000;
-const BACKUPS = '/var/backups/proxpanel';
+const BACKUPS = '/mnt/backups';
 const SECRET = 'secret-of-the-router';
 const PRIVILEGES = `
   SELECT proname, proowner::regrole, proacl FROM pg_proc WHERE proname ~ '^panel_' ORDER BY 1;
@@ -117,7 +117,7 @@ const namesIn = async (machine: SystemdMachine, directory = BACKUPS) =>
 const lastReport = (machine: SystemdMachine) =>
   sql(machine, "SELECT message FROM cluster_events WHERE type = 'nightly_backup' ORDER BY at DESC LIMIT 1");
 
-test('backup.md: main makes a verified backup while rows are written, and the secondary makes none', async () => {
+test('backup.md: main makes a verified backup while rows are written, and so does the secondary', async () => {
   const everyNight = blockNamed('backup-on');
   await follow(main, "sed -i 's/^PANEL_ENCRYPTION_KEY=/export &/' /etc/proxpanel/panel.env");
   await sql(
@@ -133,7 +133,8 @@ test('backup.md: main makes a verified backup while rows are written, and the se
   expect(await lastReport(main)).toContain('passed its test restore');
   expect(await follow(main, `stat -c %a ${BACKUPS}/*; systemctl is-active proxpanel-backup.timer`)).toBe('600\nactive');
   await follow(secondary, everyNight);
-  expect(await namesIn(secondary)).toEqual([]);
+  expect(await namesIn(secondary)).toEqual([expect.stringMatching(/^proxpanel-\w+-dc2\.tar$/)]);
+  await follow(secondary, `rm ${BACKUPS}/*`);
 });
 
 test('a truncated backup, a missing row and a newer format are each reported', async () => {
@@ -327,8 +328,8 @@ test('backup.md: after everything was lost, a new server has the data, the privi
   const restoreWithKey = `${restore.trim()} --key key.txt`;
   expect(await follow(fresh, restoreWithKey)).toContain('--join');
   await waitFor(async () => (await fresh.run(['proxpanel-cluster', 'status'])).stdout, {
-    describe: 'the verdict to say that backups are off',
-    until: (said) => said.includes('Backups are off'),
+    describe: 'the verdict to know the last backup, and that more will come',
+    until: (said) => said.includes('The last backup was made'),
   });
   expect(await sql(fresh, PRIVILEGES)).toBe(privileges);
   expect(await sql(fresh, "SELECT bool_or(rolcanlogin) FROM pg_roles WHERE rolname ~ '_2_[ab]$'")).toBe('f');

@@ -79,7 +79,7 @@ export const deliberateDifferences: readonly Difference[] = [
   },
   {
     until: '87156a36',
-    pattern: /journal\[\]\.type: "(main_(went_on|no_longer)_alone|sales_(stopped|resumed))"/,
+    pattern: /journal\[\]\.type: "(main_(went_on|no_longer)_alone|sales_(stopped|resumed)|secondary_backup)"/,
     reason: 'These events go only to the database, which has them under types that every release knows.',
   },
   {

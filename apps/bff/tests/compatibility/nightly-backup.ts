@@ -6,13 +6,13 @@ import type { TestServer } from '@proxpanel/testbed/server';
 /** In place of the program's head and of on-debian.sh. */
 const PREAMBLE = `set -euo pipefail
 say() { printf '%s\\n' "$*"; }
-fail() { say "$*" >&2; exit 1; }
+fail() { FAILURE=$*; say "$*" >&2; exit 1; }
 in_panel() { "$@"; }
 in_database() { "$@"; }
 enable_checksums() { :; }
 proxpanel-cluster() { "$NODE" "$TREE/apps/bff/dist/cli.js" "$@"; }
 export -f proxpanel-cluster
-for part in database key recipient archive directory verify make schedule restore undelete; do
+for part in database key recipient archive directory room verify make schedule restore undelete; do
   # An older release has fewer parts.
   if [[ -e $TREE/packaging/backup/$part.sh ]]; then source "$TREE/packaging/backup/$part.sh"; fi
 done`;

@@ -72,7 +72,10 @@ async function joinAs(machine: SystemdMachine, mainSaid: string): Promise<string
 /** Runs each command of a printed set-up list on the server that it names. */
 async function follow(said: string, ...machines: SystemdMachine[]): Promise<void> {
   for (const [, name, command = ''] of said.matchAll(/→ on (\S+): (.+)/g)) {
-    await type(machines.find(({ host }) => host.name === name) ?? assert.fail(`no server ${name}`), command);
+    await type(
+      machines.find(({ host }) => host.name === name) ?? assert.fail(`no server ${name}`),
+      command.replace('DIRECTORY', '/mnt/backups'),
+    );
   }
 }
 
@@ -128,6 +131,7 @@ test('at most 12 commands lead from nothing to an empty set-up list', async () =
 
   const list = await joinAs(tripoli, first);
   expect(list).toMatch(/done +radius[^]*open +routers[^]*open +notifications[^]*done +tls/);
+  for (const machine of [beirut, tripoli]) await bash(machine, 'mount -t tmpfs -o mode=700 share /mnt');
   await follow(list, beirut, tripoli);
   key = await bash(beirut, 'cat key.txt');
 
@@ -157,7 +161,7 @@ test('a replacement server is told what it lacks', async () => {
   await panel.expectOk(panel.delete('/api/cluster/nodes/2'));
   sidon = await boot('sidon');
   const list = await joinAs(sidon, await type(beirut, `proxpanel-setup ${beirut.host.address}`));
-  expect(list).toMatch(/open +backups +None would be made while "sidon" is main/);
+  expect(list).toMatch(/done +backups/);
   expect(list).toMatch(/open +hooks +"sidon" lacks move-address/);
   await follow(list, sidon);
   await bash(sidon, 'install -D /bin/true /etc/proxpanel/hooks.d/move-address');

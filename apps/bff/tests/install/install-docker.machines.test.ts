@@ -408,7 +408,7 @@ test('security.md#only-https: both panels move to port 443, and find each other 
 test('a backup passes its test restore', async () => {
   const turnOn = blockNamed('docker-backup-on');
   // These hosts have no systemd.
-  const said = await follow(secondary, turnOn.replace('/var/backups/proxpanel', 'backups --no-timer'));
+  const said = await follow(secondary, `${turnOn.trim()} backups --no-timer`);
   expect(said).toContain('passed its test restore');
 });
 

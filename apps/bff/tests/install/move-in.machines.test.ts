@@ -194,7 +194,7 @@ test('both servers are lost; a new one is restored with the logo, and signs a su
   expect(await follow(main, turnOn)).toContain('passed its test restore');
   await follow(secondary, turnOn);
   const fresh = await bootServer('fresh');
-  await copy(main, await bash(main, 'ls /var/backups/proxpanel/proxpanel-*.tar'), fresh);
+  await copy(main, await bash(main, 'ls /mnt/backups/proxpanel-*.tar'), fresh);
   // The guard must stop too, or it writes standby.signal again while its directory is being removed.
   for (const machine of [secondary, main]) {
     await bash(

@@ -24,12 +24,18 @@ test('an enabled timer counts without a report, also where its link leads nowher
   expect(await readAfter(1_000)).toBe('timer');
 });
 
+test('a timer may say that its backups stay on this machine', async () => {
+  symlinkSync('/of/the/host/proxpanel-backup.timer', join(directory, 'proxpanel-backup.timer'));
+  writeFileSync(join(directory, 'backup-schedule'), 'local\n');
+  expect(await readAfter(1_000)).toBe('local');
+});
+
 test("the admin's scheduler counts while it calls", async () => {
   writeFileSync(join(directory, 'backup-schedule'), 'own\n');
   expect([await readAfter(29), await readAfter(31)]).toEqual(['own', 'none']);
 });
 
-test.each(['off', 'timer'])('"%s" without an enabled timer is no schedule', async (word) => {
+test.each(['off', 'timer', 'local'])('"%s" without an enabled timer is no schedule', async (word) => {
   writeFileSync(join(directory, 'backup-schedule'), `${word}\n`);
   expect(await readAfter(0)).toBe('none');
 });

@@ -16,16 +16,18 @@ export async function readBackupSchedule(
 ): Promise<BackupSchedule> {
   // In the container the link leads nowhere, so it is not followed.
   const timers = await Promise.allSettled(timerDirectories.map((path) => lstat(join(path, 'proxpanel-backup.timer'))));
-  if (timers.some(({ status }) => status === 'fulfilled')) return 'timer';
-  return (await hasOwnScheduler(join(stateDir, 'backup-schedule'), nowMs)) ? 'own' : 'none';
+  const note = await readNote(join(stateDir, 'backup-schedule'));
+  if (timers.some(({ status }) => status === 'fulfilled')) return note?.word === 'local' ? 'local' : 'timer';
+  // Each `run` renews the file. So a scheduler that never calls does not count.
+  return note?.word === 'own' && nowMs - note.writtenMs <= MAX_PAUSE_MS ? 'own' : 'none';
 }
 
-/** `on --no-timer` writes this file, and each `run` renews it, also on a secondary. So a scheduler that never calls does not count. */
-async function hasOwnScheduler(path: string, nowMs: number): Promise<boolean> {
+/** `proxpanel-backup` writes this file (packaging/backup/schedule.sh). */
+async function readNote(path: string): Promise<{ word: string; writtenMs: number } | null> {
   try {
     const [text, { mtimeMs }] = await Promise.all([readFile(path, 'utf8'), stat(path)]);
-    return text.trim() === 'own' && nowMs - mtimeMs <= MAX_PAUSE_MS;
+    return { word: text.trim(), writtenMs: mtimeMs };
   } catch {
-    return false;
+    return null;
   }
 }

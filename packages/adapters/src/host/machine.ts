@@ -28,7 +28,7 @@ export function createHost({ scriptDir, stateDir, scriptRunner = 'bash', agent =
     memoryPercent,
     diskUsage,
     certificateLife,
-    hasBackupSchedule: async () => (await readBackupSchedule(stateDir, nowMs())) !== 'none',
+    backupSchedule: () => readBackupSchedule(stateDir, nowMs()),
     isRebootPending,
     writeScript: (name, text) => writeScript(scriptDir, name, text),
     readScript,

@@ -35,10 +35,14 @@ export async function runBackupFailed(
 ): Promise<void> {
   const { server = hostname(), clear = false } = options;
   if (clear === (cause !== undefined)) throw new Fault('INVALID_REQUEST', 'Give either a reason or --clear.');
-  // A program's error output may be long and have several lines. It must still raise the warning.
-  const reason = (cause ?? '')
+  const reason = asReason(cause ?? '');
+  await panel.api.call('nightlyBackup', { body: { state: clear ? 'off' : 'failed', server, reason } });
+}
+
+/** A program's error output may be long and have several lines. It must still raise the warning. */
+export function asReason(cause: string): string {
+  return cause
     .replace(/[\s\p{C}]+/gu, ' ')
     .slice(0, MAX_BACKUP_REASON_LENGTH)
     .toWellFormed();
-  await panel.api.call('nightlyBackup', { body: { state: clear ? 'off' : 'failed', server, reason } });
 }

@@ -18,6 +18,8 @@ interface SetupListRequest {
   readonly names?: readonly string[];
   /** FreeRADIUS has just been started, and the panel may not have noticed. */
   readonly awaitRadius?: boolean;
+  /** The same for the timer of the backups. */
+  readonly awaitBackups?: boolean;
 }
 
 type WithPanel = (name: string, work: (panel: OpenPanel) => Promise<void>) => Promise<void>;
@@ -28,8 +30,9 @@ export function addSetupListCommand(program: Command, withPanel: WithPanel, term
     .addArgument(new Argument('[change]', 'without it: print the list').choices(['decline', 'reopen']))
     .argument('[lines...]', setupNames.join(', '))
     .addOption(new Option('--await-radius').hideHelp())
+    .addOption(new Option('--await-backups').hideHelp())
     .description('what is still to be set up, each with its command')
-    .action((change: SetupListRequest['change'], names: string[], options: { awaitRadius?: boolean }) =>
+    .action((change: SetupListRequest['change'], names: string[], options: SetupListRequest) =>
       withPanel('setup-list', (panel) => runSetupList(panel, terminal, { change, names, ...options })),
     );
 }
@@ -39,7 +42,7 @@ export function addSetupListCommand(program: Command, withPanel: WithPanel, term
  * refusals of the panel.
  */
 export async function runSetupList(panel: OpenPanel, terminal: Terminal, request: SetupListRequest): Promise<void> {
-  const { change, names = [], awaitRadius = false } = request;
+  const { change, names = [] } = request;
   let status = await panel.api.call('clusterStatus');
   if (status.cluster === null) throw new Fault('NOT_CONFIGURED', 'This server belongs to no cluster.');
   // Only a running panel measures the lines.
@@ -58,19 +61,25 @@ export async function runSetupList(panel: OpenPanel, terminal: Terminal, request
       return status.cluster?.settings.setup_declined.join() === declined.join();
     };
     await panel.pollUntil(hasArrived, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
-  } else if (!isMeasured(status, awaitRadius)) {
+  } else if (!isMeasured(status, request)) {
     const isReady = async (): Promise<boolean> => {
       status = await panel.api.call('clusterStatus');
-      return isMeasured(status, awaitRadius);
+      return isMeasured(status, request);
     };
     await panel.pollUntil(isReady, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
   }
   terminal.say(describeSetup(status));
 }
 
-function isMeasured({ setup = [], radius = [] }: ClusterStatus, awaitRadius: boolean): boolean {
+function isMeasured({ setup = [], radius = [], server }: ClusterStatus, request: SetupListRequest): boolean {
+  const { awaitRadius = false, awaitBackups = false } = request;
   const hasRadius = radius.some(({ is_self: isSelf, state }) => isSelf && state === 'answering');
-  return setup.every(({ state }) => state !== 'unknown') && (hasRadius || !awaitRadius);
+  const lacksBackups = setup.some(
+    ({ name, commands }) => name === 'backups' && commands.some(({ node_id: id }) => id === server.node_id),
+  );
+  return (
+    setup.every(({ state }) => state !== 'unknown') && (hasRadius || !awaitRadius) && !(lacksBackups && awaitBackups)
+  );
 }
 
 function describeSetup(status: ClusterStatus): string {

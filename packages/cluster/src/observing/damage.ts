@@ -49,6 +49,12 @@ export async function noteDamage(context: ObservingContext, files: DatabaseFiles
   });
 }
 
+/** Reads this server's tables, because PostgreSQL tells the panel nothing of another program's errors. */
+export async function findDamage(context: ObservingContext): Promise<void> {
+  await context.database.readAllTables();
+  await noteDamage(context, await readDatabaseFiles(context));
+}
+
 /** Forgets all damage that this server has found so far. The next error raises it again. */
 export async function dismissDamage(context: ObservingContext, actor: string): Promise<void> {
   const { damage, membership } = context.nodeFile.get();

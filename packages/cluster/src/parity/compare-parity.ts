@@ -29,6 +29,7 @@ export async function measureParity(context: ParityContext): Promise<void> {
   const { certificatePath } = context.own;
   const certificate =
     certificatePath === null ? context.memory.https : await context.host.certificateLife(certificatePath);
+  const backupSchedule = await context.host.backupSchedule();
   context.memory.parity = {
     uploads: await hashOfUploads(context),
     keyed_by: fingerprintOf(secret).slice(0, 12),
@@ -37,7 +38,8 @@ export async function measureParity(context: ParityContext): Promise<void> {
     certificate_life_ms: certificate?.lifeMs,
     postgres_version: context.database.view().versionText,
     text_order: textOrder,
-    has_backup_schedule: await context.host.hasBackupSchedule(),
+    has_backup_schedule: backupSchedule !== 'none',
+    has_local_backups: backupSchedule === 'local',
     // An https URL without a certificate of the panel leads through a proxy.
     has_https: ownHttps(context) !== 'none' || context.own.apiUrl.startsWith('https:'),
     hooks: context.memory.hookNames?.slice(0, MAX_COMPARED_HOOKS),

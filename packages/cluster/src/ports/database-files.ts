@@ -17,6 +17,8 @@ export interface DatabaseFilesPort {
   takeCorruption(): Damage | null;
   /** Also tries the file of each table and index, for `takeCorruption`. Throws the faults of the database. */
   inspectFiles(): Promise<DatabaseFiles>;
+  /** Reads every row, for `takeCorruption`. Takes about as long as a dump. Throws the faults of the database. */
+  readAllTables(): Promise<void>;
   /** Makes PostgreSQL crash (docs/safety.md#read-only-disk). Throws HOST_FAULT if no disk is read-only any more. */
   crashIfReadOnly(): Promise<void>;
 }

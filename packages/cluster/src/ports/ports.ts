@@ -4,6 +4,7 @@
  * may take long also take an AbortSignal. Failures are thrown as `Fault`, with a code from a fixed list.
  */
 import type { CertificateLife } from '@proxpanel/contracts/health/certificate-age';
+import type { BackupSchedule } from '@proxpanel/contracts/cluster/backup';
 import type { ClusterEvent, EventListReply, ListEventsQuery } from '@proxpanel/contracts/cluster/events';
 import type { MetricPoint } from '@proxpanel/contracts/cluster/membership';
 import type { ClusterNodeRow } from '@proxpanel/contracts/cluster/nodes';
@@ -108,8 +109,8 @@ export interface HostPort {
   diskUsage(path: string): Promise<DiskUsage | null>;
   /** Of the first certificate in this PEM file; null if it cannot be read. */
   certificateLife(path: string): Promise<CertificateLife | null>;
-  /** Whether `proxpanel-backup` is scheduled on this machine. Never throws. */
-  hasBackupSchedule(): Promise<boolean>;
+  /** How `proxpanel-backup` is scheduled on this machine. Never throws. */
+  backupSchedule(): Promise<BackupSchedule>;
   /** Whether Debian's updates wait for a reboot. */
   isRebootPending(): boolean;
   /** Writes SCRIPT_DIR/<name> with mode 0700, and returns its path. Does not follow a symbolic link. */

@@ -26,6 +26,7 @@ export const ONLY_IN_DATABASE: ReadonlySet<EventType> = new Set([
   ...RENAMED_IN_JOURNAL,
   'backup_done',
   'nightly_backup',
+  'secondary_backup',
   'node_renamed',
   'main_went_on_alone',
   'main_no_longer_alone',

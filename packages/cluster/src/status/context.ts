@@ -1,5 +1,5 @@
 import type { ChecklistContext } from '../checklist/context.ts';
-import type { Backup, NightlyBackup } from '@proxpanel/contracts/cluster/backup';
+import type { Backup, NightlyBackup, SecondaryBackup } from '@proxpanel/contracts/cluster/backup';
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import type { MissingRows } from '@proxpanel/contracts/health/shared-verdict';
 import type { Rehearsal } from '@proxpanel/contracts/cluster/role-change';
@@ -50,6 +50,7 @@ export interface StatusMemory {
   /** The last backup of the database. null: none is known. undefined: the database was not asked yet. */
   backup: Backup | null | undefined;
   nightlyBackup: NightlyBackup | null;
+  secondaryBackups: readonly SecondaryBackup[];
   /** When this server last looked for both in the database (boot clock, ms). null: not since the panel started. */
   pastReadMs: BootMs | null;
   /** As last read from the database. */
@@ -101,6 +102,7 @@ export function createStatusMemory(): StatusMemory {
     rehearsal: null,
     backup: undefined,
     nightlyBackup: null,
+    secondaryBackups: [],
     pastReadMs: null,
     nodeRows: [],
     failedHooks: [],

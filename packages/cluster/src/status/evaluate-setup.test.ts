@@ -56,8 +56,8 @@ const left = (changes: Partial<SetupFacts>): string[] =>
 const sentenceOf = (name: SetupName, changes: Partial<SetupFacts>): string | undefined =>
   evaluateSetup({ ...finished, ...changes }).find((line) => line.name === name)?.sentence;
 
-test('a finished cluster has nine lines, and none is left', () => {
-  expect(evaluateSetup(finished).map(({ state }) => state)).toEqual(Array.from({ length: 9 }, () => 'done'));
+test('a finished cluster has ten lines, and none is left', () => {
+  expect(evaluateSetup(finished).map(({ state }) => state)).toEqual(Array.from({ length: 10 }, () => 'done'));
 });
 
 test.each<[string, Partial<SetupFacts>, string[]]>([
@@ -86,15 +86,21 @@ test.each<[string, Partial<SetupFacts>, string[]]>([
   [
     'no backups, after a switchover',
     { members: [1, 2].map((id) => member(id, { has_backup_schedule: false, isMain: id === 2 })) },
-    ['open backups', ...['B', 'A'].map((name) => `${name}: proxpanel-backup on /var/backups/proxpanel --encrypt`)],
+    ['open backups', ...['B', 'A'].map((name) => `${name}: proxpanel-backup on`)],
   ],
+  [
+    'backups only where the set-up has put them',
+    onBoth({ has_local_backups: true }),
+    ['open offsite', 'A: proxpanel-backup on DIRECTORY --encrypt', 'B: proxpanel-backup on DIRECTORY'],
+  ],
+  ['a chosen directory on one server', onB({ has_local_backups: true }), []],
   ['backups by another tool', { ...onBoth({ has_backup_schedule: false }), otherBackupTool: 'Barman' }, []],
   [
     'a replacement in docker',
     onB({ has_backup_schedule: false, has_https: false, commands: docker }),
     [
       'open backups',
-      'B: ./proxpanel-backup on /var/backups/proxpanel',
+      'B: ./proxpanel-backup on',
       'open https',
       'B: docker exec -it proxpanel-api proxpanel-cluster https on --self-signed',
     ],
@@ -125,7 +131,7 @@ test.each<[string, Partial<SetupFacts>, string[]]>([
 });
 
 test('a line names the server that lacks something', () => {
-  expect(sentenceOf('backups', onB({ has_backup_schedule: false }))).toBe('None would be made while "B" is main.');
+  expect(sentenceOf('backups', onB({ has_backup_schedule: false }))).toBe('None are made on "B".');
   expect(sentenceOf('hooks', onB({ hooks: ['dns.sh', 'vip'] }))).toMatch(/^"A" lacks dns\.sh and vip\. /);
 });
 

@@ -15,7 +15,8 @@ import {
 } from './hand-over-outlook.ts';
 
 /** A member as it last reported. undefined: not known. */
-export interface SetupMember extends HandOverMember, Pick<ParityFacts, 'has_backup_schedule' | 'has_https' | 'hooks'> {
+export interface SetupMember
+  extends HandOverMember, Pick<ParityFacts, 'has_backup_schedule' | 'has_local_backups' | 'has_https' | 'hooks'> {
   readonly nodeId: number;
   readonly address: string;
   readonly radius: RadiusState;
@@ -43,13 +44,12 @@ export interface SetupFacts extends HandOverFacts {
 
 type Found = Omit<SetupLine, 'name'>;
 
-const BACKUP_DIRECTORY = '/var/backups/proxpanel';
-
 const LINES: Readonly<Record<SetupName, (facts: SetupFacts) => Found | null>> = {
   radius: evaluateRadius,
   routers: evaluateRouters,
   notifications: evaluateNotifications,
   backups: evaluateBackups,
+  offsite: evaluateOffsite,
   https: evaluateHttps,
   tls: evaluateTls,
   forwarding: evaluateForwarding,
@@ -153,18 +153,33 @@ function evaluateBackups({ members, otherBackupTool: tool }: SetupFacts): Found 
     : null;
   const nothing = members.every(({ commands }) => commands.installed_by === 'hand')
     ? say('No backup is known.')
-    : say('Nothing is backed up. Best use a directory that is mounted from another machine.');
+    : say('Nothing is backed up.');
   return onEachMember(members, {
     has: ({ has_backup_schedule: has }) => has,
     done: say('They are scheduled on every server.'),
-    lacking: (servers) =>
-      inTurn(isFirst ? nothing : say('None would be made while {servers} is main.', { servers }), howTo),
+    lacking: (servers) => inTurn(isFirst ? nothing : say('None are made on {servers}.', { servers }), howTo),
     command({ commands }) {
       if (commands.installed_by === 'hand') return panelCommand(commands, 'backup-done --tool YOUR-TOOL');
-      // A later server encrypts if the cluster does.
-      return backupCommand(commands, `on ${BACKUP_DIRECTORY}${isFirst ? ' --encrypt' : ''}`);
+      return backupCommand(commands, 'on');
     },
   });
+}
+
+/** Only the admin knows such a place. One server is enough, because each makes a backup in either role. */
+function evaluateOffsite({ members }: SetupFacts): Found | null {
+  const scheduled = members.filter(({ has_backup_schedule: has }) => has === true);
+  if (scheduled.length === 0) return null;
+  const chosen = scheduled.filter(({ has_local_backups: isLocal }) => isLocal !== true);
+  if (chosen.length > 0) return done(say('You have chosen the directory on {servers}.', { servers: namesOf(chosen) }));
+  const silent = members.filter(({ has_backup_schedule: has }) => has === undefined);
+  if (silent.length > 0) return unknown(silent);
+  return open(
+    say('The backups would be lost together with the servers. Name a directory that is mounted from another machine.'),
+    // The other servers encrypt if the cluster does.
+    commandsFor(scheduled, ({ commands, isMain }) =>
+      backupCommand(commands, `on DIRECTORY${isMain ? ' --encrypt' : ''}`),
+    ),
+  );
 }
 
 function evaluateHttps({ members }: SetupFacts): Found {

@@ -1,4 +1,5 @@
 /** Collects the facts for the set-up list. Reads only memory and node.json. */
+import { findOtherTool } from '@proxpanel/contracts/cluster/backup';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { Condition } from '@proxpanel/contracts/health/conditions';
 import type { SetupLine } from '@proxpanel/contracts/health/setup-list';
@@ -53,6 +54,7 @@ function memberOf(context: StatusContext, membership: Membership, node: StatusNo
     hasHeardRouter: (radius?.heard_routers.length ?? 0) > 0,
     hasWitness: node.is_self || reply != null ? (isolation?.witnesses.length ?? 0) > 0 : undefined,
     has_backup_schedule: parity?.has_backup_schedule,
+    has_local_backups: parity?.has_local_backups,
     has_https: parity?.has_https,
     hooks: parity?.hooks,
     switchover_obstacle: parity?.switchover_obstacle,
@@ -62,9 +64,5 @@ function memberOf(context: StatusContext, membership: Membership, node: StatusNo
 
 function otherBackupTool({ memory: { backup, nightlyBackup: nightly }, clock, own }: StatusContext): string | null {
   if (backup == null || clock.nowMs() - Date.parse(backup.at) > MAX_OTHER_BACKUP_AGE_MS) return null;
-  // A restore counts as `off` too, because the old servers' tools are gone.
-  if (nightly?.state === 'off') return Date.parse(nightly.at) < Date.parse(backup.at) ? backup.tool : null;
-  // `proxpanel-backup` reports under this name, and always with a test restore.
-  const isOurs = backup.tool === 'pg_dump' && nightly !== null && own.installation.installed_by !== 'hand';
-  return isOurs ? null : backup.tool;
+  return findOtherTool(backup, nightly, own.installation.installed_by !== 'hand');
 }

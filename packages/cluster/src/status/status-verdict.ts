@@ -13,7 +13,7 @@ import { consequenceOf } from '@proxpanel/failover/health/rule';
 import { inTurn } from '@proxpanel/contracts/messages/say';
 import { changeMembership } from '../state/change-membership.ts';
 import { bootMs } from '../state/peer-contact.ts';
-import { readNightlyBackup } from '../state/record-backup.ts';
+import { readNightlyBackup, readSecondaryBackups } from '../state/record-backup.ts';
 import { withVerdict } from '../state/saved-facts.ts';
 import type { StatusContext } from './context.ts';
 import { readComponentFacts, readEvidence, type Evidence } from './component-facts.ts';
@@ -52,11 +52,12 @@ export function readVerdict(context: StatusContext): Verdict {
 export async function refreshHealthFacts({ memory, database, rows, replication }: StatusContext): Promise<void> {
   const { state } = database.view();
   const isReadable = state === 'writable' || state === 'recovery';
-  [memory.nodeRows, memory.pendingRestart, memory.nightlyBackup] = await Promise.all([
+  [memory.nodeRows, memory.pendingRestart, memory.nightlyBackup, memory.secondaryBackups] = await Promise.all([
     isReadable ? rows.listNodes().catch(onFault([])) : [],
     state === 'writable' ? replication.pendingRestart().catch(onFault([])) : [],
     // A restart of PostgreSQL must not end the warning about a failed backup.
     isReadable ? readNightlyBackup({ rows }).catch(onFault(memory.nightlyBackup)) : memory.nightlyBackup,
+    isReadable ? readSecondaryBackups({ rows }).catch(onFault(memory.secondaryBackups)) : memory.secondaryBackups,
   ]);
 }
 

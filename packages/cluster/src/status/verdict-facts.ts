@@ -33,6 +33,7 @@ import { commandsOfMember } from '../ports/host-commands.ts';
 import { formerMainOf } from '../state/absences.ts';
 import { bootMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import { readinessFacts, readinessObstacles } from '../readiness/read-readiness.ts';
+import { backupFacts } from './backup-facts.ts';
 import type { StatusContext } from './context.ts';
 import { configuredRole, isMainRemoved, mainPeer, otherPeers, peerById } from '../state/membership.ts';
 import { isShutTwin, reasonOf } from '../state/change-membership.ts';
@@ -67,7 +68,7 @@ export function readVerdictFacts(context: StatusContext, restart: VerdictFacts['
     },
     restart,
     ended: ended === null ? null : { ...ended, mayLeave: evaluateLeave(membership).length === 0 },
-    ...backupFacts(context),
+    ...backupFacts(context.memory, context.nodeFile.get().membership, context.clock.nowMs()),
   };
   if (membership === null || configuredRole(membership) === 'standalone') {
     return { ...alone(membership?.display_name ?? 'This server'), ...general, mainsDatabase: state };
@@ -257,16 +258,6 @@ function checklistFacts({ memory }: StatusContext, membership: Membership): Chec
     total: lines.length,
     awaitedNodeId: isAwaited ? takeover.from_node_id : null,
     tasksAfterRemoval: isRemoved ? sayLines(open.filter((line) => line !== oldMain)) : [],
-  };
-}
-
-function backupFacts({ clock, memory }: StatusContext): Pick<VerdictFacts, 'backup' | 'nightlyBackup'> {
-  const { backup, nightlyBackup: nightly } = memory;
-  const verifiedAgoMs = nightly?.verified_at == null ? null : ageMs(clock.nowMs(), nightly.verified_at);
-  const isLast = backup != null && nightly?.state === 'off' && Date.parse(nightly.at) >= Date.parse(backup.at);
-  return {
-    backup: backup == null ? backup : { agoMs: ageMs(clock.nowMs(), backup.at), isLast },
-    nightlyBackup: nightly === null ? undefined : { ...nightly, verifiedAgoMs },
   };
 }
 

@@ -228,7 +228,7 @@ function equip(server: Server, kind: 'pg_ctl' | null): void {
       stopFollowing: async () => undefined,
       ensureReplicationUsers: async () => undefined,
     },
-    host: { hasBackupSchedule: async () => false },
+    host: { backupSchedule: async () => 'none' as const },
     uploads: { listWhole: async () => [] },
   });
 }

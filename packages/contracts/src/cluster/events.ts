@@ -79,6 +79,7 @@ export const groupOfEvent: Readonly<Record<EventType, EventGroup>> = {
   hold_ended: 'settings',
   backup_done: 'settings',
   nightly_backup: 'settings',
+  secondary_backup: 'settings',
 };
 
 const filters = {

@@ -36,6 +36,8 @@ export const parityFactsSchema = z.object({
   has_https: z.boolean().optional(),
   /** The names of its hooks. */
   hooks: z.array(z.string().max(4_096)).max(MAX_COMPARED_HOOKS).optional(),
+  /** Its backups would be lost with it. Missing: an older panel. */
+  has_local_backups: z.boolean().optional(),
   /** What in its PostgreSQL would keep it from a hand-over at a shutdown. Missing: nothing, or not known. */
   switchover_obstacle: sentenceSchema.optional(),
 });

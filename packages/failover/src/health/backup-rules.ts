@@ -27,13 +27,13 @@ export const ROWS_OF_BACKUPS: readonly VerdictRow[] = [
     incident: 'backup',
     notice: null,
     when: (_components, facts) => {
-      if (facts.nightlyBackup?.state !== 'failed') return null;
-      const { server, reason } = facts.nightlyBackup;
-      return {
-        nodeId: null,
+      const { nightlyBackup: mains, failedSecondaryBackups = [] } = facts;
+      const failures = [...(mains?.state === 'failed' ? [{ ...mains, nodeId: null }] : []), ...failedSecondaryBackups];
+      return failures.map(({ nodeId, server, reason }) => ({
+        nodeId,
         message: say('The backup on "{server}" failed: {reason}', { server, reason }),
-        remedy: inTurn(say('Fix the cause, and back up again.'), sayLastRestore(facts)),
-      };
+        remedy: inTurn(say('Fix the cause, and back up again.'), nodeId === null ? sayLastRestore(facts) : null),
+      }));
     },
     brief: (_names, condition) => {
       const [action, lastRestore] = headlineAndRest(consequenceOf(condition));

@@ -42,6 +42,8 @@ export interface VerdictFacts {
    */
   readonly backup?: { readonly agoMs: number; readonly isLast?: boolean } | null | undefined;
   readonly nightlyBackup?: NightlyBackupFacts | undefined;
+  /** The members whose last backup, made as a secondary, has failed. */
+  readonly failedSecondaryBackups?: readonly FailedBackupFacts[];
   /** Missing: nothing is known of disks, RADIUS and the other parts. */
   readonly components?: ComponentFacts;
   /** Set on a secondary while main is silent on every path (API, PostgreSQL's port, WAL). */
@@ -278,7 +280,13 @@ export interface ArbiterVerdictFacts {
   readonly beside: string | null;
 }
 
-/** The last result of the nightly backup. */
+interface FailedBackupFacts {
+  readonly nodeId: number;
+  readonly server: string;
+  readonly reason: string;
+}
+
+/** The last result of main's nightly backup. */
 interface NightlyBackupFacts {
   readonly state: 'verified' | 'failed' | 'off';
   readonly server: string;

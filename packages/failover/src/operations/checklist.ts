@@ -126,9 +126,7 @@ function byPerson(kind: string, question: Sentence): FoundLine {
 function evaluateBackup({ backup, isBackupScheduled, backupCommand: command }: AfterFailoverFacts): FoundLine {
   if (backup === null) {
     const question = isBackupScheduled
-      ? say(
-          'No backup since the failover. Wait for the next scheduled one, or run this on the new main, with the directory of your backups:',
-        )
+      ? say('No backup since the failover. Wait for the next scheduled one, or run this on the new main:')
       : say('No backup since the failover. Run your backup script on the new main, and end it with:');
     return { ...byPerson('backup', question), command };
   }

@@ -56,6 +56,7 @@ export function createDatabaseWatch(
     view: () => view,
     look,
     takeCorruption: () => null,
+    readAllTables: () => Promise.resolve(),
     crashIfReadOnly: () => Promise.reject(new Defect('No disk is read-only here.')),
     inspectFiles: () => Promise.resolve({ createdAt: new Date(0).toISOString(), checksumFailure: null }),
     suspendConnections() {

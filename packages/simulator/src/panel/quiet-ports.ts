@@ -26,7 +26,7 @@ export function createQuietPorts(
       memoryPercent: none,
       diskUsage: none,
       certificateLife: none,
-      hasBackupSchedule: () => Promise.resolve(false),
+      backupSchedule: () => Promise.resolve('none'),
       isRebootPending: () => false,
       writeScript(name, text) {
         server.disk.script = text;

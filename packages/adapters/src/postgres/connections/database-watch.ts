@@ -14,6 +14,7 @@ import type { DatabaseFiles } from '@proxpanel/cluster/ports/database-files';
 import type { Damage } from '@proxpanel/contracts/cluster/damage';
 import { crashIfReadOnly } from '../server/probe-disk.ts';
 import { inspectFiles } from './inspect-files.ts';
+import { readAllTables } from './read-all-tables.ts';
 
 export interface DatabaseWatch extends DatabaseWatchPort {
   /**
@@ -123,6 +124,10 @@ class Watch implements DatabaseWatch {
     const files = await inspectFiles(cluster);
     await damage.tryFiles(cluster);
     return files;
+  }
+
+  readAllTables(): Promise<void> {
+    return readAllTables(this.#options.connections.cluster);
   }
 
   crashIfReadOnly(): Promise<void> {

@@ -11,6 +11,8 @@ const STORED_TYPES: ReadonlyMap<EventType, EventType> = new Map([
   ['main_no_longer_alone', 'durability_restored'],
   ['sales_stopped', 'durability_degraded'],
   ['sales_resumed', 'durability_restored'],
+  // Not `nightly_backup`: an older panel would take it for main's.
+  ['secondary_backup', 'settings_changed'],
 ]);
 
 export function toStoredEvent(event: ClusterEvent): ClusterEvent {

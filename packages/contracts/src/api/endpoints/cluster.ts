@@ -306,6 +306,14 @@ export const clusterEndpoints = {
     body: cloneAgainBodySchema,
     reply: membership.setupSecondaryReplySchema,
   },
+  findDamage: {
+    ...people,
+    method: 'POST',
+    path: '/api/cluster/damage/search',
+    summary: "Read all of this server's tables; the status reports any damage",
+    body: emptyBodySchema,
+    reply: okReplySchema,
+  },
   dismissDamage: {
     ...people,
     method: 'DELETE',

@@ -1,0 +1,81 @@
+/** The update from 2.2.0 turns backups on, and changes nothing that somebody has chosen (docs/backup.md#every-night). */
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { installPair, type Member } from '@proxpanel/testbed/ha/package-cluster';
+import { openHostNetwork } from '@proxpanel/testbed/hosts';
+import { blockNamed } from '@proxpanel/testbed/manual-blocks';
+import { waitFor } from '@proxpanel/testbed/wait-for';
+import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { runChecked } from '@proxpanel/testbed/command';
+import { bash } from '../support/provider-pair.ts';
+
+const LONG = { timeout: 900_000 };
+const RUN_TIMER = 'systemctl start proxpanel-backup; journalctl --sync; journalctl -u proxpanel-backup -o cat';
+
+let workspace: Workspace;
+let main: Member;
+let secondary: Member;
+
+beforeEach(async () => {
+  workspace = await openWorkspace();
+  const share = workspace.makeDirectory('share');
+  await runChecked(['mount', '-t', 'tmpfs', '-o', 'mode=700', 'share', share]);
+  [main, secondary] = await installPair(workspace, await openHostNetwork(workspace), {
+    packageFile: process.env['PROXPANEL_RELEASE_2_2'],
+    // The machine sees what is mounted in its files.
+    prepare: ({ host }) =>
+      runChecked(['mount', '--bind', share, join(workspace.makeDirectory('machines'), host.name, 'mnt')]),
+  });
+}, LONG.timeout);
+
+afterEach(() => workspace.dispose());
+
+async function update(member: Member): Promise<string> {
+  await member.machine.put(process.env['PROXPANEL_PACKAGE'] ?? '', 'root/proxpanel_1_amd64.deb');
+  return bash(member, `cd; exec 2>&1; ${blockNamed('update-panel')}`);
+}
+
+test('a pair without backups gets timers, and the secondary waits for the same version', LONG, async () => {
+  expect(await update(secondary)).toContain('Nightly backups: soon after 04:00');
+  expect(await bash(secondary, RUN_TIMER)).toContain('No backup now, because the servers have different versions');
+  await update(main);
+  for (const member of [main, secondary]) {
+    expect(await bash(member, 'ls /var/backups/proxpanel')).toBe('');
+    expect(await bash(member, RUN_TIMER)).toContain('Saved: /var/backups/proxpanel/');
+  }
+  // It can be turned off for good.
+  await bash(
+    secondary,
+    'proxpanel-backup off; dpkg-reconfigure proxpanel; test ! -e /etc/systemd/system/proxpanel-backup.timer',
+  );
+});
+
+test('a pair with encrypted backups on a share keeps them, and its secondary adds its own', LONG, async () => {
+  const recipient = await bash(main, 'age-keygen 2>/dev/null | age-keygen -y');
+  await bash(main, `proxpanel-backup on /mnt/backups --keep 30 --encrypt-to ${recipient}`);
+  await bash(secondary, 'proxpanel-backup on /mnt/backups');
+  const readChoices = () =>
+    Promise.all(
+      [main, secondary].map((member) =>
+        bash(member, 'systemctl cat proxpanel-backup{,.timer}; cat /mnt/backups/.proxpanel-backup-*/settings'),
+      ),
+    );
+  const before = await readChoices();
+  for (const member of [secondary, main]) expect(await update(member)).not.toContain('Nightly backups');
+  expect(await readChoices()).toEqual(before);
+  await bash(secondary, RUN_TIMER);
+  expect(await bash(main, 'ls /mnt/backups')).toMatch(/^\S+-first\.encrypted\.tar\n\S+-second\.encrypted\.tar$/);
+  for (const member of [main, secondary]) await bash(member, 'test ! -e /var/backups/proxpanel');
+  await waitFor(() => bash(main, 'proxpanel-cluster setup-list'), {
+    describe: 'the list',
+    until: (list) => /done +offsite/.test(list),
+  });
+});
+
+test('a pair that has declined backups gets none', LONG, async () => {
+  await bash(secondary, 'proxpanel-cluster setup-list decline backups');
+  for (const member of [secondary, main]) {
+    expect(await update(member)).toContain('Nightly backups stay off, because they are declined');
+    await bash(member, 'test ! -e /etc/systemd/system/proxpanel-backup.timer -a ! -e /var/backups/proxpanel');
+  }
+});

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { findBackupTurn } from './backup-turn.ts';
+
+const node = { version: '2.3.0', status: 'online', replication_lag_bytes: 0, replication_lag_seconds: 0 };
+const statusOf = ({ self = {}, main = {}, ...rest }) => ({
+  server: { version: '2.3.0' },
+  database: { state: 'recovery' },
+  nodes: [
+    { ...node, id: 1, is_main: true, is_self: false, ...main },
+    { ...node, id: 2, is_main: false, is_self: true, ...self },
+  ],
+  operation: null,
+  divergence: null,
+  join: null,
+  ...rest,
+});
+const nobody = (why: string, mayPass: boolean) => ({
+  as: 'nobody',
+  why: expect.stringContaining(why) as unknown,
+  mayPass,
+});
+
+test.each([
+  ['a secondary that follows', {}, { as: 'secondary', nodeId: 2 }],
+  ['one that is a little behind', { self: { replication_lag_seconds: 30 } }, { as: 'secondary', nodeId: 2 }],
+  ['beside a removed member', { main: { status: 'removed', version: '2.2.0' } }, { as: 'secondary', nodeId: 2 }],
+  ['main, also in an update', { database: { state: 'writable' }, main: { version: '2.2.0' } }, { as: 'main' }],
+  ['a role change', { operation: { state: 'running' }, database: { state: 'writable' } }, nobody('changing', true)],
+  ['a diverged server', { divergence: {} }, nobody('diverged', false)],
+  ['a clone', { join: { finished: false } }, nobody('its copy', false)],
+  ['a main that is still read-only', { self: { is_main: true } }, nobody('does not follow', true)],
+  ['a main whose PostgreSQL is down', { self: { is_main: true }, database: { state: 'down' } }, { as: 'main' }],
+  ['no WAL', { self: { status: 'late' } }, nobody('does not follow', true)],
+  ['another version', { main: { version: '2.2.0' } }, nobody('versions', false)],
+  ['31 s behind', { self: { replication_lag_seconds: 31 } }, nobody('far behind', true)],
+  ['100 MB behind', { self: { replication_lag_bytes: 1e8 } }, nobody('far behind', true)],
+  ['an unknown lag', { self: { replication_lag_bytes: null } }, nobody('far behind', true)],
+])('%s', (_name, changes, turn) => {
+  expect(findBackupTurn(statusOf(changes) as unknown as ClusterStatus)).toEqual(turn);
+});

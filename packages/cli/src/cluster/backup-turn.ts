@@ -1,0 +1,54 @@
+/** Decides whether this server makes its backup now (docs/backup.md#on-a-secondary). */
+import type { ClusterStatus } from '@proxpanel/contracts/health/status';
+import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
+import type { OpenPanel } from './panel.ts';
+
+/** Longer than a failover takes by default. */
+const WAIT_MS = 180_000;
+const PAUSE_MS = 1_000;
+/** From here on, the verdict says "far behind" too. */
+const MAX_LAG_SECONDS = 30;
+
+export type BackupTurn =
+  | { readonly as: 'main' }
+  | { readonly as: 'secondary'; readonly nodeId: number }
+  | { readonly as: 'nobody'; readonly why: string; readonly mayPass: boolean };
+
+type Known = Pick<ClusterStatus, 'server' | 'database' | 'nodes' | 'operation' | 'divergence' | 'join'>;
+
+export function findBackupTurn({ server, database, nodes, operation, divergence, join }: Known): BackupTurn {
+  const later = (why: string): BackupTurn => ({ as: 'nobody', why, mayPass: true });
+  const notToday = (why: string): BackupTurn => ({ as: 'nobody', why, mayPass: false });
+  if (operation?.state === 'running') return later('the roles are changing');
+  if (database.state === 'writable') return { as: 'main' };
+  if (divergence !== null) return notToday('this server has diverged from main');
+  if (join?.finished === false) return notToday("this server is still getting its copy of main's database");
+  const self = nodes.find(({ is_self: isSelf }) => isSelf);
+  // Its backup then fails, and says so.
+  if (database.state === 'down' && self?.is_main !== false) return { as: 'main' };
+  if (self === undefined || self.is_main || self.status !== 'online')
+    return later('this server does not follow a main');
+  // Main's migrations would end the dump, and the other version might not read the file.
+  if (nodes.some(({ status, version }) => status !== 'removed' && version !== server.version))
+    return notToday('the servers have different versions');
+  const { replication_lag_bytes: bytes, replication_lag_seconds: seconds } = self;
+  if (bytes === null || bytes > MAX_LAG_BYTES || (seconds ?? 0) > MAX_LAG_SECONDS)
+    return later('this server is far behind main');
+  return { as: 'secondary', nodeId: self.id };
+}
+
+/** Waits for a start or a role change to end. `onWait` is called once, if there is something to wait for. */
+export async function awaitBackupTurn(panel: OpenPanel, onWait: (why: string) => void): Promise<BackupTurn> {
+  const look = async (): Promise<BackupTurn> => findBackupTurn(await panel.api.call('clusterStatus'));
+  let turn = await look();
+  if (turn.as !== 'nobody' || !turn.mayPass) return turn;
+  // This process would hold the panel's lock while it waits.
+  if (!panel.runs) return { ...turn, why: 'the panel is stopped' };
+  onWait(turn.why);
+  const hasPassed = async (): Promise<boolean> => {
+    turn = await look();
+    return turn.as !== 'nobody' || !turn.mayPass;
+  };
+  await panel.pollUntil(hasPassed, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
+  return turn;
+}
