@@ -14,7 +14,6 @@ const PASSWORD = 'password-of-the-gallery';
 export async function setUpFully(cluster: SceneCluster): Promise<void> {
   await addRouter(cluster);
   await giveSubscribersService(cluster);
-  await switchTlsOn(cluster);
   // The browser reaches the servers at other addresses than a certificate would name.
   await setSettings(cluster, 'beirut', {
     forward_writes: true,
@@ -39,16 +38,6 @@ export async function setUpFully(cluster: SceneCluster): Promise<void> {
       until: ({ length }) => length === 0,
     });
   }
-}
-
-export async function switchTlsOn(cluster: SceneCluster): Promise<void> {
-  await setSettings(cluster, 'beirut', { tls: 'on' });
-  await cluster.waitFor(async () => (await cluster.status('beirut')).cluster?.settings.tls, {
-    describe: 'TLS to be on',
-    deadlineMs: 90_000,
-    intervalMs: 250,
-    until: (tls) => tls === 'on',
-  });
 }
 
 export async function startRadius(cluster: SceneCluster, place: Place): Promise<void> {

@@ -92,7 +92,7 @@ test('with write forwarding, forms on both servers are saved once through a swit
   const page = await openClusterTab(browser, newMain);
   await goToClusterPage(page, 'Settings');
   await settingRow(page, 'Write forwarding').getByRole('button', { name: 'Switch on…' }).click();
-  await page.getByRole('button', { name: 'Switch on forwarding and TLS' }).click();
+  await page.getByRole('button', { name: 'Switch on forwarding' }).click();
   await expect(settingRow(page, 'Write forwarding').getByText('on', { exact: true })).toBeVisible({ timeout: 90_000 });
   await goToClusterPage(page, 'Overview');
   await expectStreaming(page, MAIN);

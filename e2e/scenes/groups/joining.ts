@@ -4,7 +4,7 @@ import { ask, hang } from '../acts.ts';
 import { places, type SceneCluster } from '../cluster.ts';
 import { inRecovery, sendsBackup, setting, slotCount, waitsForRestart } from '../facts.ts';
 import type { Group } from '../scene.ts';
-import { startRadius, switchTlsOn } from '../set-up.ts';
+import { startRadius } from '../set-up.ts';
 import { connectionTest, secretDialog } from '../views.ts';
 
 /** Large enough that the copy of the database can be stopped in its middle. */
@@ -59,7 +59,6 @@ export const joining: Group = {
           view: connectionTest,
           make: async (cluster) => {
             await configureMain(cluster.server('beirut'), places.beirut);
-            await switchTlsOn(cluster);
           },
           facts: [...isStandalone, setting('beirut', 'tls', 'on')],
         },

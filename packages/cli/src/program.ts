@@ -21,7 +21,7 @@ import { runLeave, type LeaveOptions } from './cluster/leave.ts';
 import { runPromote, type PromoteOptions } from './cluster/promote.ts';
 import { runRejoin, type RejoinOptions } from './cluster/rejoin.ts';
 import { runRename, type RenameOptions } from './cluster/rename.ts';
-import { runSetupMain } from './cluster/setup-main.ts';
+import { runSetupMain, type SetupMainOptions } from './cluster/setup-main.ts';
 import { addSetupListCommand } from './cluster/setup-list.ts';
 import { runStatus } from './cluster/status.ts';
 import { runTls } from './cluster/tls.ts';
@@ -202,7 +202,8 @@ program
   .command('setup-main')
   .description('make this server the main server of a new cluster, and print the secret for the others')
   .option('--name <name>', 'how the page calls this server')
-  .action((options: { name?: string }) => withPanel('setup-main', (panel) => runSetupMain(panel, terminal, options)));
+  .option('--no-tls', 'do not encrypt what the servers send each other')
+  .action((options: SetupMainOptions) => withPanel('setup-main', (panel) => runSetupMain(panel, terminal, options)));
 
 program
   .command('join')

@@ -33,8 +33,8 @@ export interface Pair extends JoinedPair, AsyncDisposable {
 export interface JoinOptions {
   /** Display names. Default "DC1 Primary" and "DC2 Standby". */
   names?: { main: string; secondary: string };
-  /** Turns TLS on before the join, as `proxpanel-setup` does. */
-  tls?: boolean;
+  /** Runs when `one` is main, and `other` has not joined yet. */
+  beforeClone?: (onePanel: PanelClient) => unknown;
   /** Adds `PAIR_WRITER`, which needs no password. */
   writers?: boolean;
 }
@@ -54,7 +54,13 @@ export interface PairOptions extends JoinOptions, TestbedOptions, AddServerOptio
   beforeJoin?: (one: TestServer, other: TestServer) => unknown;
 }
 
-/** Creates a testbed with two joined, settled servers. Automatic failover is off unless `environment` turns it on. */
+/** The environment of a main whose cluster does not use TLS, for a test that listens or switches it on. */
+export const IN_CLEAR = { TLS: 'off' } as const;
+
+/**
+ * Creates a testbed with two joined, settled servers. They use TLS, as every new cluster does. Automatic failover is off unless
+ * `environment` turns it on.
+ */
 export async function makePair(options: PairOptions = {}): Promise<Pair> {
   const testbed = await createTestbed(options);
   try {
@@ -83,7 +89,7 @@ export async function joinPair(one: TestServer, other: TestServer, options: Join
   if (options.writers === true) await addWriter(one, other);
   const main = await configureMain(one, names.main);
   const onePanel = await one.panel().signIn();
-  if (options.tls === true) await onePanel.expectOk(onePanel.patch('/api/cluster/settings', { tls: 'on' }));
+  await options.beforeClone?.(onePanel);
   const secondary = await joinSecondary(one, other, main.clusterSecret, names.secondary);
   const otherPanel = await other.panel().signIn();
   const panels = new Map([[one, onePanel]]).set(other, otherPanel);

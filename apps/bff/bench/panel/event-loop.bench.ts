@@ -27,7 +27,7 @@ await main.bff.restart();
 await joinServers(main, secondary);
 await waitForWrites(main);
 const panel = await main.panel().signIn();
-await panel.expectOk(panel.patch('/api/cluster/settings', { forward_writes: true, tls: 'on' }));
+await panel.expectOk(panel.patch('/api/cluster/settings', { forward_writes: true }));
 await fillTables(main);
 await writeHeardRouters(main);
 await waitFor(() => panel.get('/api/nas/heard'), {

@@ -23,7 +23,7 @@ interface Site extends Pick<Provider, 'radiusOf'> {
 }
 
 export async function measureSwitchovers(switchovers: number, linkMs: number): Promise<void> {
-  const environment = { TLS: 'on', FORWARD_WRITES: 'true' };
+  const environment = { FORWARD_WRITES: 'true' };
   await using cluster = await makeCluster({ control: true, databaseMb: 0, environment });
   const { radiusOf } = await makeProvider(cluster, SUBSCRIBERS);
   const [{ panel, server }, other] = await pairOf(cluster);

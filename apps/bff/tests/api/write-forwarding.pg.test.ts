@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { noisePng } from '@proxpanel/panel/testing/png';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { importByApi } from '../support/imports.ts';
 import { expectRefusal, subscribersOf } from '../support/panel-status.ts';
 import { askToSwitch, waitForOperation } from '../support/switchovers.ts';
@@ -17,7 +17,7 @@ let onMain: PanelClient;
 let onSecondary: PanelClient;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long', writers: true, control: true });
+  pair = await makePair({ timers: 'long', writers: true, control: true, environment: IN_CLEAR });
   [onMain, onSecondary] = [panelOf(pair, pair.one), panelOf(pair, pair.other)];
   expectRefusal(await onSecondary.post(SUBSCRIBERS, { username: 'early' }), 'READ_ONLY');
   expectRefusal(await onMain.patch(SETTINGS, { forward_writes: true }), 'INVALID_REQUEST', 'needs TLS');

@@ -36,7 +36,7 @@ export async function makeProvider(seed: number, isSync: boolean) {
   await using parts = new AsyncDisposableStack();
   const pair = parts.use(
     await makePair({
-      ...{ mode: 'hosts', timers: 'product', tls: true, control: true, arbiter: isSync, beforeJoin: fill },
+      ...{ mode: 'hosts', timers: 'product', control: true, arbiter: isSync, beforeJoin: fill },
       names: { main: 'one', secondary: 'other' },
       environment: { AUTO_FAILOVER: 'true' },
     }),

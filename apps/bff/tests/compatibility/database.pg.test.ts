@@ -148,7 +148,7 @@ test.each(releasesWith('backup.tar.gz'))(
       ...saved.settings,
       // The smallest lag limit is kept as 1.
       max_failover_lag_bytes: saved.settings['max_failover_lag_bytes'] || 1,
-      tls: expect.toBeOneOf(['starting', 'on']),
+      tls: 'on',
     });
     expect((await cli(server, 'next-invoice')).stdout).toMatch(/INV-10000\d\d\./);
   },

@@ -112,4 +112,9 @@ export const deliberateDifferences: readonly Difference[] = [
     pattern: /[._](lsn|end_after_restart): the reader has a stricter pattern$/,
     reason: "An LSN could always have small letters. The release's zod left the flag `i` out of the recorded pattern.",
   },
+  {
+    until: '87156a36',
+    pattern: /TLS=\w+ gives tls: "starting"$/,
+    reason: 'The cluster still gets TLS, and now from its first moment.',
+  },
 ];

@@ -13,8 +13,6 @@ test.each(releases.slice(releases.indexOf('0334a928')))(
     const main = await testbed.addServer('main');
     const old = await testbed.addServer('old', { bffMainPath: mainPathIn(await buildRelease(release)) });
     const { clusterSecret } = await configureMain(main, main.name);
-    const panel = await main.panel().signIn();
-    await panel.expectOk(panel.patch('/api/cluster/settings', { tls: 'on' }));
     await main.redis.command('SET', 'cloned', 'by TLS');
 
     await joinSecondary(main, old, clusterSecret, old.name);

@@ -19,7 +19,8 @@ test('sales go on with either version as main, and survive the updated one', { t
   await symlink(oldBuild, link);
   const environment = { FORWARD_WRITES: 'true' };
   await using pair = await makePair({
-    tls: true,
+    // This release begins its clusters without TLS.
+    beforeClone: (panel) => panel.expectOk(panel.patch('/api/cluster/settings', { tls: 'on' })),
     timers: 'long',
     environment,
     one: { bffMainPath: oldBuild },

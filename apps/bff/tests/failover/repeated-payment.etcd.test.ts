@@ -14,7 +14,6 @@ test('with sync and forwarding, each exists once, no invoice number is skipped, 
   await using pair = await makePair({
     arbiter: true,
     control: true,
-    tls: true,
     environment: { AUTO_FAILOVER: 'true' },
   });
   const { one: old, other: main, onePanel, otherPanel: panel } = pair;

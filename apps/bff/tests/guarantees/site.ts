@@ -182,7 +182,7 @@ export async function openSite(isSync: boolean, options: SiteOptions): Promise<S
   await using parts = new AsyncDisposableStack();
   const pair = parts.use(
     await makePair({
-      ...{ mode: 'hosts', tls: true, control: true, arbiter, names: NAMES, postgresFsync: diskMb !== undefined },
+      ...{ mode: 'hosts', control: true, arbiter, names: NAMES, postgresFsync: diskMb !== undefined },
       environment: { AUTO_FAILOVER: 'true', ISOLATION_CHECKS: undefined, FAILOVER_AFTER_MS: String(failoverAfterMs) },
       prepare: async ({ workspace }) => {
         if (diskMb === undefined) return;

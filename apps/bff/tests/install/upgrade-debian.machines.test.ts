@@ -203,7 +203,7 @@ test(
     await sql(main, "CREATE TABLE written AS SELECT 'before' AS id");
     await follow(main, commands.upgrade);
     expect(await majorOf(main)).toBe('17');
-    expect(await follow(main, 'proxpanel-cluster tls')).toContain('is off');
+    expect(await follow(main, 'proxpanel-cluster tls')).toContain('is on.');
 
     await disband(main);
     const token = lastLineOf(await follow(main, commands.back));
@@ -215,7 +215,7 @@ test(
     await disband(secondary);
 
     await follow(secondary, 'proxpanel-setup 203.0.113.11 --join 203.0.113.10 --replace-data', token);
-    await follow(main, `${commands.setAside} proxpanel-cluster tls on`);
+    await follow(main, commands.setAside);
     await waitUntilHealthy();
     await main.panel.signIn();
     await expectSale(main, [main, secondary]);
@@ -229,7 +229,7 @@ test(
     await inUse('postgresql', async () => {
       await disband(main);
       const token = lastLineOf(await follow(main, commands.upgrade));
-      await follow(main, `proxpanel-cluster tls on && ${commands.analyze}`);
+      await follow(main, commands.analyze);
       expect(await sql(main, "SELECT reltuples > 0 FROM pg_class WHERE oid = 'written'::regclass")).toBe('t');
       expect(await follow(secondary, commands.joinAgain, token)).toContain('This server follows main: streaming.');
       await waitUntilHealthy();

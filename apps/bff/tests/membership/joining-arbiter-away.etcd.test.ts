@@ -91,9 +91,6 @@ test("a server that joins without the arbiter's login is told so, and nobody cal
   const [main, other] = await Promise.all([testbed.addServer('main', { environment }), testbed.addServer('other')]);
   await configureMain(main, main.name);
   const [panel, othersPanel] = await Promise.all([main.panel().signIn(), other.panel().signIn()]);
-  // As proxpanel-setup does. A main without members need not wait for anybody.
-  const settings = await panel.expectOk(panel.patch('/api/cluster/settings', { tls: 'on' }));
-  expect(settings).toMatchObject({ settings: { tls: 'on' } });
   // The clone must work at once, although PostgreSQL's certificate is still that of the old secret.
   const clusterSecret = await renewClusterSecret(main);
   const reply = await othersPanel.expectOk(

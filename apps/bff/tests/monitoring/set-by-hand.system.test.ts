@@ -15,7 +15,7 @@ afterAll(() => pair.testbed.dispose());
 test('the log of main has the line for pg_hba.conf at the set-up, and the real lines at the join', () => {
   const log = pair.one.bff.readLog();
   expect(log).toContain('host replication +replicator <secondary_ip>/32 scram-sha-256');
-  expect(log).toContain(`host replication +replicator ${pair.other.address}/32 scram-sha-256`);
+  expect(log).toContain(`hostssl replication +replicator ${pair.other.address}/32 scram-sha-256`);
 });
 
 test('writes that wait for an unknown standby are told, and the command of the notice lets them go on', async () => {

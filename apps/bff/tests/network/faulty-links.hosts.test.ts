@@ -12,7 +12,7 @@ import { askToSwitch } from '../support/switchovers.ts';
 
 let pair: Pair;
 beforeAll(async () => {
-  pair = await makePair({ mode: 'hosts', tls: true, timers: 'long' });
+  pair = await makePair({ mode: 'hosts', timers: 'long' });
 }, 180_000);
 afterAll(() => pair.testbed.dispose());
 

@@ -13,7 +13,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { noisePng } from '@proxpanel/panel/testing/png';
-import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { readStatus, waitForStatus } from '../support/panel-status.ts';
 import { startUploadGate, type UploadGate } from '../support/upload-gate.ts';
 import {
@@ -42,7 +42,8 @@ beforeAll(async () => {
   gate = await startUploadGate();
   pair = await makePair({
     timers: 'long',
-    one: { environment: { NODE_API_URL: gate.url } },
+    // The gate reads the calls that it passes on.
+    one: { environment: { NODE_API_URL: gate.url, ...IN_CLEAR } },
     beforeJoin: ({ url }) => (gate.target = url),
   });
   ({ one: main, other: secondary, onePanel: mainPanel, otherPanel: panel } = pair);

@@ -26,7 +26,6 @@ let radius: readonly [RadiusServer, RadiusServer];
 
 beforeAll(async () => {
   pair = await makePair();
-  await Promise.all([pair.one, pair.other].map(offerTls));
   const panel = panelOf(pair, pair.one);
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   const sold = { name: 'Fair', download_kbps: 20_000, upload_kbps: 5_000, monthly_quota_bytes: 1_000_000 };
@@ -42,16 +41,6 @@ beforeAll(async () => {
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
-
-/** Lets PostgreSQL offer encrypted connections, as Debian's package does from the beginning. */
-async function offerTls({ postgres }: TestServer): Promise<void> {
-  const files = '-keyout server.key -out server.crt 2>/dev/null';
-  await postgres.query(
-    `COPY (SELECT 1 WHERE false) TO PROGRAM 'openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=test ${files}'`,
-  );
-  await postgres.query('ALTER SYSTEM SET ssl = on');
-  await postgres.query('SELECT pg_reload_conf()');
-}
 
 /** Signs in as a router does. Returns radclient's output with the reply. */
 async function signIn({ server, port }: RadiusServer, username: string, password: string): Promise<string> {

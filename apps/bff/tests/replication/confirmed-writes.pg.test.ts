@@ -16,7 +16,7 @@ const PASSWORD = 'a long password of a clerk';
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long', tls: true, control: true, environment: { FORWARD_WRITES: 'true' } });
+  pair = await makePair({ timers: 'long', control: true, environment: { FORWARD_WRITES: 'true' } });
 });
 beforeEach(async () => waitUntilRepliesWait(pair, (await waitUntilSettled(pair)).main));
 afterAll(() => pair.testbed.dispose());

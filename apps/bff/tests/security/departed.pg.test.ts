@@ -10,7 +10,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, addSecondary } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, addSecondary } from '@proxpanel/testbed/pair';
 import { expectNoLogin, expectNoVoice, expectSealed, membershipIn, signIn } from '../support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf, waitForStatus } from '../support/panel-status.ts';
 import { startWireTap, type WireTap } from '../support/wire-tap.ts';
@@ -37,7 +37,7 @@ beforeAll(async () => {
   taps = await Promise.all([startWireTap(), startWireTap()]);
   const [mainTap, otherTap] = taps as [WireTap, WireTap];
   const pair = await makePair({
-    environment: timers,
+    environment: { ...timers, ...IN_CLEAR },
     // The taps use this address.
     address: '127.0.0.1',
     one: { environment: { NODE_API_URL: mainTap.url } },

@@ -17,7 +17,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { startTlsRelay, type TlsRelay } from '@proxpanel/adapters/postgres/testing/tls-relay';
-import { makePair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair } from '@proxpanel/testbed/pair';
 import { membershipIn } from '../support/removed-members.ts';
 import { expectRefusal, readNodeFile, subscribersOf, waitForStatus } from '../support/panel-status.ts';
 import { runScript } from '../support/scripts.ts';
@@ -38,6 +38,7 @@ beforeAll(async () => {
   relay = await startTlsRelay(await makeServerCertificate('b'.repeat(64), 1, Date.now()));
   const pair = await makePair({
     timers: 'long',
+    environment: IN_CLEAR,
     // The relay uses this address.
     one: { address: '127.0.0.1', environment: { NODE_POSTGRES_PORT: String(relay.port) } },
     beforeJoin: ({ ports }) => (relay.targetPort = ports.postgres),

@@ -7,7 +7,7 @@ import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair } from '@proxpanel/testbed/pair';
 import { membershipIn } from '../support/removed-members.ts';
 import {
   expectRefusal,
@@ -35,7 +35,7 @@ beforeAll(async () => {
   const ports = { NODE_POSTGRES_PORT: String(postgres.port), NODE_REDIS_PORT: String(redis.port) };
   const pair = await makePair({
     timers: 'long',
-    environment: timers,
+    environment: { ...timers, ...IN_CLEAR },
     // The taps use this address.
     address: '127.0.0.1',
     one: { environment: { ...ports, NODE_API_URL: mainApi.url } },

@@ -73,6 +73,7 @@ test('main: what is left ticks itself, and the step is the same after a reload a
     'to do: Restart PostgreSQL once',
     'to do: PostgreSQL listens to other servers',
     'not known now: Redis listens to other servers',
+    'to do: TLS between the servers',
     'to check: The firewall lets the other server in',
     'waiting: Waiting for the other server…',
   ]);
@@ -86,6 +87,16 @@ test('main: what is left ticks itself, and the step is the same after a reload a
   expect(await screen.findByText('DC2 Secondary has joined')).toBeTruthy();
   expect(screen.queryByRole('list', { name: 'Still to be done' })).toBeNull();
   expect(screen.getByRole('link', { name: 'Open the Overview' })).toBeTruthy();
+});
+
+test('main: says why TLS is off before the second server joins, and offers the switch', async () => {
+  const status = mainAloneStatus();
+  const reason = { sentence: 'NODE_API_URL is https.' };
+  statusIs(() => ({ ...status, cluster: status.cluster && { ...status.cluster, tls_off_reason: reason } }));
+  const user = openPanel('/settings/cluster/set-up/main');
+  expect(await screen.findByText(reason.sentence)).toBeTruthy();
+  await user.click(screen.getByRole('button', { name: 'Switch it on…' }));
+  expect(await screen.findByRole('dialog', { name: 'Switch on TLS' })).toBeTruthy();
 });
 
 test('main: the address for the second server has the port, which that server would not guess', async () => {

@@ -43,6 +43,8 @@ test('two URLs are enough; everything else has the default of the design', () =>
     leaseTtlMs: 10_000,
     panelVersion: packageJson.version,
     initialSettings: defaultClusterSettings,
+    wantedTls: null,
+    hasHttpsApiUrl: false,
     logLevel: 'info',
   });
   expect(environment.webDist).toMatch(/\/apps\/web\/dist$/);
@@ -93,7 +95,7 @@ test('the first settings of a cluster are named like the settings, in capitals',
     max_failover_lag_seconds: 'no_limit',
     self_promote_after_ms: null,
     // A new main first makes its certificate.
-    tls: 'starting',
+    tls: 'on',
   });
 });
 

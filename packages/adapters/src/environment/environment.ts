@@ -5,7 +5,7 @@
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { builtPageDirectory } from '../built-page.ts';
-import { readInitialSettings } from './settings.ts';
+import { readInitialSettings, readWantedTls } from './settings.ts';
 import * as shape from './shapes.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
 
@@ -35,6 +35,7 @@ export function readEnvironment(env: NodeJS.ProcessEnv = process.env) {
   const nodeAddress = shape.read(env, 'NODE_ADDRESS', shape.hostName) ?? routableAddress();
   const tls = readTls(env);
   const stateDir = shape.read(env, 'STATE_DIR', shape.directory) ?? '/var/lib/proxpanel';
+  const givenApiUrl = shape.read(env, 'NODE_API_URL', shape.baseUrl);
   const scheme = tls === null ? 'http' : 'https';
   return {
     host: shape.read(env, 'HOST', shape.hostName) ?? '0.0.0.0',
@@ -51,7 +52,8 @@ export function readEnvironment(env: NodeJS.ProcessEnv = process.env) {
     /** The host at which other servers reach this server: a name or an IP address, IPv6 without brackets. */
     nodeAddress,
     /** Without a slash at its end. */
-    nodeApiUrl: shape.read(env, 'NODE_API_URL', shape.baseUrl) ?? defaultApiUrl(scheme, nodeAddress, port),
+    nodeApiUrl: givenApiUrl ?? defaultApiUrl(scheme, nodeAddress, port),
+    hasHttpsApiUrl: givenApiUrl?.startsWith('https:') === true,
     nodePostgresPort: shape.read(env, 'NODE_POSTGRES_PORT', shape.port) ?? shape.postgresPortOf(databaseUrl),
     nodeRedisPort: shape.read(env, 'NODE_REDIS_PORT', shape.port) ?? shape.redisPortOf(redisUrl),
     /** Used only at the first start. null: the panel makes a password and prints it once. */
@@ -84,6 +86,7 @@ export function readEnvironment(env: NodeJS.ProcessEnv = process.env) {
     panelVersion: shape.read(env, 'PANEL_VERSION', shape.version) ?? packageJson.version,
     /** First values of a new cluster's settings (docs/settings.md#the-clusters-settings). */
     initialSettings: readInitialSettings(env),
+    wantedTls: readWantedTls(env),
     telegramApiUrl: shape.read(env, 'TELEGRAM_API_URL', shape.baseUrl) ?? 'https://api.telegram.org',
     logLevel: shape.read(env, 'LOG_LEVEL', shape.logLevel) ?? 'info',
     /** systemd sets it: its socket for messages of the panel. null: systemd does not wait for any. */

@@ -68,6 +68,8 @@ export function describeOwnServer(environment: Environment, parts: OwnServerPart
     scriptDirectory: environment.scriptDir,
     stateDirectory: environment.stateDir,
     initialSettings: environment.initialSettings,
+    wantedTls: environment.wantedTls,
+    hasHttpsApiUrl: environment.hasHttpsApiUrl,
     leaseTtlMs: environment.leaseTtlMs,
     arbiterHosts: environment.arbiter?.urls.map((url) => new URL(url).hostname) ?? [],
     arbiterGap: arbiterGapOf(environment.arbiter),

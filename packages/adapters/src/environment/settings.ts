@@ -32,9 +32,14 @@ export function readInitialSettings(env: NodeJS.ProcessEnv): ClusterSettings {
     }
     settings[setting] = result.data;
   }
-  const { tls, ...others } = clusterSettingsSchema.parse(settings);
-  // A new main has no certificate yet. It sets `on` by itself as soon as it has one.
-  return { ...others, tls: tls === 'on' ? 'starting' : tls };
+  return clusterSettingsSchema.parse(settings);
+}
+
+/** Returns the variable TLS; null if it is not set. */
+export function readWantedTls(env: NodeJS.ProcessEnv): 'on' | 'off' | null {
+  const value = readSetting(env, 'TLS', settingOf('tls').schema);
+  if (value === undefined) return null;
+  return value === 'on' || value === 'starting' ? 'on' : 'off';
 }
 
 /**

@@ -30,7 +30,7 @@ import { readSynchronousState, setSynchronousNodes } from './server/synchronous.
 import { findUnwritable, tablespaceHomes } from './server/tablespaces.ts';
 import { readTextOrder } from './server/collation.ts';
 import { findUnknownTimeZone } from './server/time-zone.ts';
-import { createKeepTls, membersByTls } from './server/tls.ts';
+import { createKeepTls, membersByTls, readTlsAbility } from './server/tls.ts';
 import { readTimelineHistory } from './server/timeline-history.ts';
 import { readFlushPositions } from './server/visible-position.ts';
 import { createPositionsReader } from './server/wal-positions.ts';
@@ -74,6 +74,7 @@ export function createReplication(
       await pool.query('SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ANY ($1)', [users]);
     },
     writeHbaBlock: (lines) => writeHbaBlock(pool, lines),
+    tlsAbility: () => readTlsAbility(pool, checksCertificate),
     keepTls: createKeepTls(pool, checksCertificate),
     membersByTls: () => membersByTls(pool),
     createSlot: (name) => createSlot(pool, name),

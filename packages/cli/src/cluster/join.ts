@@ -39,6 +39,7 @@ export async function runJoin(
     panel.act();
     const reply = await panel.api.call('setupSecondary', { body: { main_address: main, cluster_secret: secret } });
     arbiterHost = reply.missing_arbiter_host;
+    if (reply.tls_warning !== undefined) terminal.say(reply.tls_warning);
     const { join } = await panel.api.call('clusterStatus');
     if (join?.runs === 'by_hand') terminal.say(`Run this in another terminal, as root: ${reply.script_command}`);
   }

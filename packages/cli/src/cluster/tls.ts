@@ -1,6 +1,7 @@
 /** `proxpanel-cluster tls`: switches TLS between the servers on or off, or says what it is. */
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { Fault } from '@proxpanel/contracts/fault';
+import type { Sentence } from '@proxpanel/contracts/primitives';
 import type { OpenPanel } from './panel.ts';
 import type { Terminal } from '../terminal.ts';
 
@@ -31,7 +32,11 @@ export async function runTls(panel: OpenPanel, terminal: Terminal, wanted: 'on' 
     await panel.pollUntil(isDone, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
   }
   const waiting = status.notices.find(({ code }) => code === 'tls_waiting');
-  terminal.say(waiting?.sentence ?? sentences[settingOf(status)]);
+  terminal.say(waiting?.sentence ?? describeTls(settingOf(status), status.cluster?.tls_off_reason));
+}
+
+export function describeTls(tls: keyof typeof sentences, offReason: Sentence | undefined): string {
+  return offReason === undefined ? sentences[tls] : `${sentences[tls]}\n${offReason.sentence}`;
 }
 
 function settingOf({ cluster }: ClusterStatus): keyof typeof sentences {

@@ -197,6 +197,7 @@ async function grantFor(
     credentials: logins,
     rotation,
     settings: settingsForPeers(membership.settings),
+    tls_off_reason: membership.tls_off_reason,
     peers: membership.peers,
     promotions: ownPromotions(context),
     database_bytes: await context.replication.databaseBytes(),

@@ -103,6 +103,7 @@ export async function answerPreflight(context: MembershipContext): Promise<Prefl
     tablespace_homes: [...tablespaceHomes],
     recovery_settings: recoverySettings,
     clone_needs: cloneNeeds,
+    tls: membership.settings.tls,
     arbiter_host: context.own.arbiterHosts[0],
   };
 }

@@ -12,6 +12,7 @@ import { findOtherLibrary, type TextOrder } from '@proxpanel/failover/health/col
 import { areCompatible } from '@proxpanel/failover/versions/panel-versions';
 import { sayStepRemedy } from '@proxpanel/failover/health/step-remedy';
 import { failedStep } from '../ports/shared/step-watch.ts';
+import type { TlsObstacle } from './tls-obstacle.ts';
 
 /**
  * If a round trip to main takes longer than this (ms), users notice that commits wait for a standby, and a clone takes long.
@@ -155,6 +156,18 @@ export async function checkDatabasePort(
     const fix = say("Open the port in main's firewall for this server, and set listen_addresses = '*' there.");
     return failed('database_port', sentenceOf(error), sayStepRemedy(failedStep(error), fix));
   }
+}
+
+/** A join never switches TLS off, so the admin must decide. */
+export function withTlsObstacle(check: ConnectionCheck, obstacle: TlsObstacle | null): ConnectionCheck {
+  if (obstacle === null || !check.ok) return check;
+  const lead = obstacle.isImpossible
+    ? say('The cluster uses TLS, and this server cannot offer it, so the join would fail.')
+    : say('The cluster uses TLS, so this server will use it too.');
+  const fix = say(
+    'Correct this, or first switch TLS off on main: Settings → Cluster → Settings → TLS between the servers, or "proxpanel-cluster tls off".',
+  );
+  return warned(check.name, inTurn(lead, obstacle.why), fix, check.latency_ms);
 }
 
 export async function checkRedisPort(knock: Promise<{ roundTripMs: number }>, where: string): Promise<ConnectionCheck> {

@@ -3,7 +3,11 @@
  * script, and connects Redis to main (docs/joining.md#join). An admin may repeat a join that has not ended.
  */
 import { joinGrantSchema, type JoinGrant } from '@proxpanel/contracts/cluster/member-keys';
-import type { SetupSecondaryBody, SetupSecondaryReply } from '@proxpanel/contracts/cluster/membership';
+import type {
+  SetupSecondaryBody,
+  SetupSecondaryReply,
+  TestConnectionReply,
+} from '@proxpanel/contracts/cluster/membership';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
@@ -39,7 +43,7 @@ export async function joinCluster(context: MembershipContext, body: SetupSeconda
     const grant = await askToJoin(context, body, test.apiUrl, joining);
     await saveGrant(context, body, grant, joining);
     // Write the join script before Redis is connected, because the page cannot show its next step without the script.
-    const reply = await makeSetupScript(context, grant.database_bytes);
+    const reply = { ...(await makeSetupScript(context, grant.database_bytes)), ...tlsWarningIn(test.reply) };
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until Redis follows main.
     await followMainRedis(context).catch((error: unknown) => {
       context.log.warn(errorFields(error), 'starting Redis replication from main failed; will retry');
@@ -47,6 +51,12 @@ export async function joinCluster(context: MembershipContext, body: SetupSeconda
     if (context.own.runScripts && body.run_script !== false) startScript(context, reply.script_path);
     return context.arbiter.configured ? reply : { ...reply, missing_arbiter_host: test.preflight.arbiter_host };
   });
+}
+
+/** For a caller that joins without a test. The check of the database's port warns of nothing else. */
+function tlsWarningIn({ checks }: TestConnectionReply): Pick<SetupSecondaryReply, 'tls_warning'> {
+  const check = checks.find(({ name, warning }) => name === 'database_port' && warning);
+  return check === undefined ? {} : { tls_warning: [check.detail, check.fix].join(' ') };
 }
 
 function refuseIfJoined(context: MembershipContext): void {
@@ -157,6 +167,7 @@ async function saveGrant(
     peers: grant.peers,
     slot_name: grant.slot_name,
     settings: grant.settings,
+    tls_off_reason: grant.tls_off_reason,
     replication: grant.credentials.replication,
     redis_replication: grant.credentials.redis_replication,
     promotions: grant.promotions,

@@ -11,6 +11,5 @@ export function restoredSettings(saved: Readonly<Record<string, unknown>>, initi
     const read = settingOf(name).schema.safeParse(saved[name]);
     return [name, read.success ? read.data : initial[name]];
   });
-  // A new main has no certificate yet. It sets `on` by itself as soon as it has one.
-  return { ...(Object.fromEntries(entries) as ClusterSettings), tls: 'starting' };
+  return Object.fromEntries(entries) as ClusterSettings;
 }

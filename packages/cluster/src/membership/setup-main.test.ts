@@ -1,3 +1,4 @@
+import { Fault } from '@proxpanel/contracts/fault';
 import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { expect, test } from 'vitest';
 import { createClusterMemory, type ClusterContext } from '../loops/cluster-context.ts';
@@ -54,6 +55,8 @@ test('safety.md#leavers: a new cluster closes the doors of the one before, and t
       applyMainSettings: () => Promise.resolve([]),
       ensureReplicatorRole: () => Promise.resolve(),
       listensBeyondLoopback: () => Promise.resolve(true),
+      tlsAbility: () => Promise.resolve({ cannotOffer: null, ownFile: null }),
+      keepTls: () => Promise.reject(new Fault('DATABASE_DOWN', 'PostgreSQL restarts.')),
       dropSlot: note('drop'),
       endSessionsOf: note('end'),
     },
@@ -66,6 +69,8 @@ test('safety.md#leavers: a new cluster closes the doors of the one before, and t
   expect(done).toContain(`end ${logins}`);
   expect(nodeFile.get().membership).toMatchObject({
     node_id: 3,
+    // An outage is no reason to begin in clear.
+    settings: { tls: 'on' },
     removed_nodes: [{ node_id: 2, secret: disbanded.secret }],
   });
 });

@@ -6,14 +6,15 @@ import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault } from '@proxpanel/contracts/fault';
-import { say } from '@proxpanel/contracts/messages/say';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { MembershipContext } from './context.ts';
 import { dropSlotsOfFormerMembers, formerMembersAsRemoved } from './end-copies.ts';
+import { chooseFirstTls, offerFirstTls, type FirstTls } from './first-tls.ts';
 import { restoredSettings } from './restored-settings.ts';
 import { refuseHarmfulSettings } from '../observing/recovery-settings.ts';
 import { withNewCluster, withNewClusterUndone } from '../state/begin-and-end.ts';
 import { copyMemberRows, openMember, makeLogins } from '../state/member-keys.ts';
-import { initialChangeState } from '../state/membership.ts';
+import { initialChangeState, requireMembership } from '../state/membership.ts';
 import { newSecrets } from '../ports/cluster-secrets.ts';
 import type { Membership } from '../ports/node-file.ts';
 import type { ClusterRows } from '../ports/ports.ts';
@@ -57,8 +58,10 @@ export async function setupMain(
     const pending = await context.replication.applyMainSettings({ walTimeoutMs: context.own.walTimeoutMs });
     await context.replication.ensureReplicatorRole(null);
     const advice = await networkAdvice(context);
+    const firstTls = await chooseFirstTls(context, body.tls ?? context.own.wantedTls);
     const formerLogins = await dropSlotsOfFormerMembers(context);
-    const membership = await writeCluster(context, body, actor, formerLogins);
+    await offerFirstTls(context, await writeCluster(context, body, actor, { formerLogins, firstTls }));
+    const membership = requireMembership(context.nodeFile.get());
     await context.replication.endSessionsOf(formerLogins);
     await copyMemberRows(context);
     // If Redis does not answer, the panel tries again regularly. The page shows the fault until the login works.
@@ -76,6 +79,8 @@ export async function setupMain(
       pending_restart: pending,
       restart_command: pending.length === 0 ? null : context.own.commands.restart_postgres,
       advice,
+      tls: membership.settings.tls,
+      tls_off_reason: membership.tls_off_reason,
     };
   });
 }
@@ -87,6 +92,7 @@ interface ClusterPlan {
   readonly address: string;
   readonly actor: string;
   readonly settings: ClusterSettings;
+  readonly tlsOffReason: Sentence | undefined;
 }
 
 /** Writes the cluster's rows and node.json. If one of the two writes fails, undoes the other. */
@@ -94,19 +100,21 @@ async function writeCluster(
   context: MembershipContext,
   body: SetupMainBody,
   actor: string,
-  formerLogins: readonly string[],
+  { formerLogins, firstTls }: { readonly formerLogins: readonly string[]; readonly firstTls: FirstTls },
 ): Promise<Membership> {
   const before = context.nodeFile.get();
   const address = body.address === undefined ? (before.address ?? context.own.address) : checkedHost(body.address);
+  const settings = isRestored(before)
+    ? restoredSettings((await context.rows.readConfig())?.settings ?? {}, context.own.initialSettings)
+    : context.own.initialSettings;
   const plan: ClusterPlan = {
     clusterId: context.random.uuid(),
     secret: randomBytes(32).toString('hex'),
     displayName: body.display_name ?? usualName(context.own, address),
     address,
     actor,
-    settings: isRestored(before)
-      ? restoredSettings((await context.rows.readConfig())?.settings ?? {}, context.own.initialSettings)
-      : context.own.initialSettings,
+    settings: { ...settings, tls: firstTls.tls },
+    tlsOffReason: firstTls.offReason,
   };
   let written = false;
   try {
@@ -204,6 +212,7 @@ function newMembership(
     peers: [],
     slot_name: null,
     settings: plan.settings,
+    tls_off_reason: plan.tlsOffReason,
     replication: logins.replication,
     redis_replication: logins.redis_replication,
     promotions: [],

@@ -25,8 +25,10 @@ import {
   failed,
   passed,
   withTablespaces,
+  withTlsObstacle,
 } from './connection-checks.ts';
 import { checkCloneNeeds, checkRecoverySettings } from './standby-checks.ts';
+import { findTlsObstacle } from './tls-obstacle.ts';
 import { ownDiskUsage } from '../observing/measure-resources.ts';
 import { sayStepRemedy } from '@proxpanel/failover/health/step-remedy';
 import { failedStep } from '../ports/shared/step-watch.ts';
@@ -184,11 +186,12 @@ async function startTheRest(
   };
   const atOnce = [...checkPreflight(preflight, own), checkControl(context, host)];
   const slow = {
-    database_port: () =>
-      checkDatabasePort(
-        context.portProbes.postgresAnswers(address, postgresPort),
-        `${address}:${String(postgresPort)}`,
-      ),
+    database_port: async () => {
+      const knock = context.portProbes.postgresAnswers(address, postgresPort);
+      const check = await checkDatabasePort(knock, `${address}:${String(postgresPort)}`);
+      const usesTls = preflight.tls === 'on' || preflight.tls === 'starting';
+      return usesTls ? withTlsObstacle(check, await orNull(context, findTlsObstacle(context))) : check;
+    },
     redis_port: () =>
       checkRedisPort(context.portProbes.redisAnswers(address, redisPort), `${address}:${String(redisPort)}`),
     disk_room: async () => {

@@ -123,6 +123,8 @@ const membershipFieldsSchema = z.object({
   /** This server has joined, but main's database is not copied yet. Until then this server's own accounts are valid here. */
   awaits_copy: z.boolean().default(false),
   settings: clusterSettingsSchema,
+  /** Why the set-up of this cluster left TLS off. It goes when TLS is switched on. */
+  tls_off_reason: sentenceSchema.optional(),
   /**
    * This member's own logins for replication. In older clusters all members share one login. Its user name is then
    * `replicator` for PostgreSQL, and `proxpanel_replica` for Redis.

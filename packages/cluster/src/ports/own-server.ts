@@ -43,6 +43,10 @@ export interface OwnServer {
   /** STATE_DIR, with the panel's own files. */
   readonly stateDirectory: string;
   readonly initialSettings: ClusterSettings;
+  /** The variable TLS, for a new cluster. null: it is not set. */
+  readonly wantedTls: 'on' | 'off' | null;
+  /** An admin has set NODE_API_URL to https, so a proxy may terminate the other members' TLS. */
+  readonly hasHttpsApiUrl: boolean;
   /** LEASE_TTL_MS. If there is a lease already, the length that the arbiter stores counts instead. */
   readonly leaseTtlMs: number;
   /** Hosts of the arbiter's endpoints; empty if there is no arbiter. */

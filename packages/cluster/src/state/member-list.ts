@@ -47,7 +47,9 @@ export function withName(membership: Membership, nodeId: number, name: string): 
 
 /** Main: records the settings that an admin has changed. */
 export function withSettings(membership: Membership, settings: ClusterSettings): Membership {
-  return { ...membership, settings };
+  if (settings.tls === 'off') return { ...membership, settings };
+  const { tls_off_reason: _outdated, ...others } = membership;
+  return { ...others, settings };
 }
 
 /**
@@ -57,7 +59,7 @@ export function withSettings(membership: Membership, settings: ClusterSettings):
 export function withMainsReply(membership: Membership, reply: HeartbeatReply): Membership {
   if (membership.main_node_id === membership.node_id) return membership;
   const { peers, removed_nodes: removed } = membersOf(reply, membership);
-  const next = { ...withPeers(membership, peers), settings: reply.settings, removed_nodes: removed };
+  const next = { ...withSettings(withPeers(membership, peers), reply.settings), removed_nodes: removed };
   // Write node.json only if something has changed, because each write waits for the disk (fsync).
   return JSON.stringify(next) === JSON.stringify(membership) ? membership : next;
 }

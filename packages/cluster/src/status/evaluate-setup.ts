@@ -36,6 +36,7 @@ export interface SetupFacts extends HandOverFacts {
     | 'setup_declined'
     | 'tls'
   >;
+  readonly tlsOffReason?: Sentence | undefined;
   readonly hasArbiter: boolean;
   readonly channels: NotificationsMemory['enabledChannels'];
   /** The admin's own tool, if it has reported a backup lately. */
@@ -202,7 +203,8 @@ function evaluateTls(facts: SetupFacts): Found {
   const { tls } = facts.settings;
   if (tls === 'on') return done(say('The servers encrypt what they send each other.'));
   if (tls === 'starting') return open(say('It is being switched on.'));
-  return open(say('All customer data cross the network unencrypted.'), onMain(facts, 'tls on'));
+  const risk = say('All customer data cross the network unencrypted.');
+  return open(inTurn(risk, facts.tlsOffReason ?? null), onMain(facts, 'tls on'));
 }
 
 function evaluateForwarding(facts: SetupFacts): Found {

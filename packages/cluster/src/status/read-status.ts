@@ -177,6 +177,7 @@ function readCluster(membership: Membership, promises: string[]): NonNullable<Cl
     main_node_id: membership.main_node_id,
     secret_fingerprint: fingerprintOf(membership.secret),
     settings: membership.settings,
+    tls_off_reason: membership.tls_off_reason,
     promises,
   };
 }

@@ -29,6 +29,7 @@ export function readSetup(context: StatusContext, membership: Membership, { node
     members,
     takeOverBlocker: speaksForAll ? (takeOverOutlook(context, membership).blockers[0] ?? null) : null,
     settings: membership.settings,
+    tlsOffReason: membership.tls_off_reason,
     hasArbiter: context.arbiter.configured,
     channels: context.memory.enabledChannels,
     otherBackupTool: otherBackupTool(context),

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { promotionSchema } from './role-change.ts';
 import { loginSchema, peerSchema } from './peer.ts';
 import { rotationIdSchema } from './signed-calls.ts';
-import { nodeIdSchema, publicKeySchema, termSchema, uuidSchema } from '../primitives.ts';
+import { nodeIdSchema, publicKeySchema, termSchema, uuidSchema, sentenceSchema } from '../primitives.ts';
 import { clusterSettingsSchema } from './settings.ts';
 
 /**
@@ -54,6 +54,7 @@ export const joinGrantSchema = z.object({
   /** The shared values. While the cluster changes them, this also contains the next values. */
   rotation: rotationGrantSchema,
   settings: clusterSettingsSchema,
+  tls_off_reason: sentenceSchema.optional(),
   peers: z.array(peerSchema),
   /** All promotions of the cluster. The copy of main's database will contain the same list. */
   promotions: z.array(promotionSchema),

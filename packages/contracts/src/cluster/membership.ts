@@ -11,9 +11,15 @@ import {
   sentenceSchema,
 } from '../primitives.ts';
 import { roleSchema } from '../roles.ts';
+import { settingsTable } from './settings-table.ts';
 
 export const setupMainBodySchema = z
-  .object({ display_name: displayNameSchema.optional(), address: addressSchema.optional() })
+  .object({
+    display_name: displayNameSchema.optional(),
+    address: addressSchema.optional(),
+    /** TLS between the servers. Missing: on, unless this server has an exception (docs/security.md#tls). */
+    tls: settingsTable.tls.schema.extract(['off', 'on']).optional(),
+  })
   .strict();
 export type SetupMainBody = z.infer<typeof setupMainBodySchema>;
 
@@ -41,6 +47,9 @@ export const setupMainReplySchema = z.object({
   restart_command: z.string().nullable(),
   /** What the admin still has to do by hand, for example change listen_addresses. Empty: nothing. */
   advice: z.array(z.string()),
+  tls: settingsTable.tls.schema.default('off'),
+  /** Why TLS is off, if nobody has asked for that. */
+  tls_off_reason: sentenceSchema.optional(),
 });
 export type SetupMainReply = z.infer<typeof setupMainReplySchema>;
 
@@ -110,6 +119,8 @@ export const setupSecondaryReplySchema = z.object({
   script_command: z.string(),
   /** After a join: the host of main's arbiter, if this server still needs its login there. */
   missing_arbiter_host: z.string().optional(),
+  /** After a join: the warning of Test Connection that the cluster's TLS does not suit this server. */
+  tls_warning: z.string().optional(),
 });
 export type SetupSecondaryReply = z.infer<typeof setupSecondaryReplySchema>;
 

@@ -20,6 +20,7 @@ import {
   uuidSchema,
 } from '../primitives.ts';
 import { clusterSettingsSchema } from './settings.ts';
+import { settingsTable } from './settings-table.ts';
 import { cloneProgressSchema } from './script.ts';
 import { holdSchema, lastFailoverSchema, promotionSchema, timelineForkSchema } from './role-change.ts';
 import { clusterEventSchema } from './events.ts';
@@ -82,6 +83,8 @@ export const preflightReplySchema = z.object({
   /** Older panels send neither of these. */
   recovery_settings: z.array(recoverySettingSchema).optional().catch(undefined),
   clone_needs: cloneNeedsSchema.optional(),
+  /** The cluster's setting. Missing: an older panel. */
+  tls: settingsTable.tls.schema.optional().catch(undefined),
   /** Missing: main has no arbiter, or an older panel. */
   arbiter_host: hostShape.optional().catch(undefined),
 });

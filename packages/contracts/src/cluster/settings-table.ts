@@ -187,7 +187,8 @@ export const settingsTable = {
   }),
   /**
    * TLS between the servers (docs/security.md#tls). An admin asks for `on` or `off`. Main first sets `starting` or
-   * `ending`, and the last value only when every member has followed.
+   * `ending`, and the last value only when every member has followed. A new cluster does not take the default: its set-up
+   * chooses `on` wherever it can (`first-tls.ts`).
    */
   tls: setting(z.enum(['off', 'starting', 'on', 'ending']), {
     default: 'off',

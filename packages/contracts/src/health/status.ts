@@ -232,6 +232,8 @@ export const clusterStatusSchema = z.object({
       main_node_id: nodeIdSchema.nullable(),
       secret_fingerprint: z.string(),
       settings: clusterSettingsSchema,
+      /** Why the set-up left TLS off, if nobody has asked for that. */
+      tls_off_reason: sentenceSchema.optional(),
       /** What holds now: `answers` as English texts. */
       promises: z.array(z.string()).default([]),
     })

@@ -226,6 +226,7 @@ const harmless = {
   endLongReports: () => Promise.resolve(0),
   endSessionsOf: nothing,
   writeHbaBlock: nothing,
+  tlsAbility: () => Promise.resolve({ cannotOffer: null, ownFile: null }),
   keepTls: nothing,
   membersByTls: () => Promise.resolve([]),
   restoreDelays: nothing,

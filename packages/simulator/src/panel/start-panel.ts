@@ -255,6 +255,9 @@ function describeOwnServer({ config }: World, server: Server, startId: string): 
     scriptDirectory: '/scripts',
     stateDirectory: '/state',
     initialSettings: { ...config.settings, isolation_checks: config.isolation !== undefined },
+    // Certificates are made on real threads, so a run with them could not be replayed.
+    wantedTls: 'off',
+    hasHttpsApiUrl: false,
     leaseTtlMs: config.leaseTtlMs,
     arbiterHosts: [],
     arbiterGap: null,

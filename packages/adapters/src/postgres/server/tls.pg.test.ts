@@ -13,11 +13,12 @@ import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { createPortProbes } from '../../peer/probe-ports.ts';
 import { startPair, waitForStreaming } from '../testing/standby.ts';
+import { reloadConfiguration } from '../connections/reload.ts';
 import { createReplication } from '../replication.ts';
 import { clock, connect } from '../testing/test-database.ts';
 import { startTlsRelay } from '../testing/tls-relay.ts';
 import { refusesLogin, upstreamInRecovery } from './probe-upstream.ts';
-import { keepTls } from './tls.ts';
+import { keepTls, readTlsAbility } from './tls.ts';
 
 const DAY_MS = 24 * 3_600_000;
 const secret = 'a'.repeat(64);
@@ -163,4 +164,32 @@ test('safety.md#access: PostgreSQL keeps its own certificate if the panel could 
   expect(await certificateOf(server)).toBeNull();
   await using other = connect(server, { panelDatabaseUrl: `${server.url()}?sslmode=no-verify` });
   expect(other.checksCertificate).toBe(false);
+});
+
+test("finds the admin's own certificate or authority, but takes neither Debian's nor the cluster's for one", async () => {
+  await using server = await startPostgres();
+  await using connections = connect(server);
+  const { cluster: pool } = connections;
+  const ownFile = async () => (await readTlsAbility(pool, false)).ownFile;
+  const useFiles = async (settings: Record<string, string>): Promise<void> => {
+    for (const [name, value] of Object.entries(settings)) await server.query(`ALTER SYSTEM SET ${name} = '${value}'`);
+    await pool.session(reloadConfiguration);
+  };
+  expect(await readTlsAbility(pool, false)).toEqual({ cannotOffer: null, ownFile: null });
+  await keepTls(pool, identity);
+  expect(await readTlsAbility(pool, false)).toEqual({ cannotOffer: null, ownFile: null });
+
+  // The server of the test need not load these files.
+  const snakeoil = join(server.dataDirectory, 'ssl-cert-snakeoil.pem');
+  await writeFile(snakeoil, await authoritiesOf([secret]));
+  await useFiles({ ssl_cert_file: snakeoil, ssl_ca_file: '' });
+  expect(await ownFile()).toBeNull();
+  await writeFile(snakeoil, await makeServerCertificate(secret, 1, Date.now()));
+  expect(await ownFile()).toBe(snakeoil);
+  await useFiles({ ssl_cert_file: 'own.crt' });
+  expect(await ownFile()).toBe('own.crt');
+  await useFiles({ ssl_cert_file: TLS_OWN_FILE, ssl_ca_file: 'own-authority.crt' });
+  expect(await ownFile()).toBe('own-authority.crt');
+  await useFiles({ ssl: 'off' });
+  expect(await ownFile()).toBeNull();
 });

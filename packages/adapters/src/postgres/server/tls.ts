@@ -2,8 +2,10 @@
  * Lets the local PostgreSQL offer TLS with a certificate of the cluster (docs/security.md#tls). Works for each kind of
  * installation, because PostgreSQL itself writes the files into its data directory.
  */
+import { X509Certificate } from 'node:crypto';
+import { createSecureContext } from 'node:tls';
 import pg from 'pg';
-import type { TlsIdentity, TlsPort } from '@proxpanel/cluster/ports/shared/tls-ports';
+import type { TlsAbility, TlsIdentity, TlsPort } from '@proxpanel/cluster/ports/shared/tls-ports';
 import {
   authoritiesOf,
   holdsAuthorities,
@@ -13,6 +15,7 @@ import {
 } from '@proxpanel/cluster/ports/shared/certificates/cluster-certificates';
 import { TLS_AUTHORITIES_FILE, TLS_OWN_FILE } from '@proxpanel/cluster/ports/shared/tls-files';
 import { Fault, messageOf } from '@proxpanel/contracts/fault';
+import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool, Target } from '../connections/pool.ts';
 import { reloadConfiguration } from '../connections/reload.ts';
 import { onlyRow, type Session } from '../connections/session.ts';
@@ -29,9 +32,11 @@ const SETTINGS = {
   ssl: 'on',
 } as const;
 
-const OTHER_CERTIFICATE_SENTENCE =
-  'The panel would lose its own database, because DATABASE_URL or PANEL_DATABASE_URL accepts only another certificate. ' +
-  'Write sslmode=no-verify there.';
+const OTHER_CERTIFICATE_SENTENCE = say(
+  'The panel would lose its own database, because DATABASE_URL or PANEL_DATABASE_URL accepts only another certificate. Write sslmode=no-verify there.',
+);
+
+const SNAKEOIL = /(^|\/)ssl-cert-snakeoil\.pem$/;
 
 interface TlsState {
   own: string | null;
@@ -82,6 +87,66 @@ export async function keepTls(
   if (isSet && files.length === 0 && now.loaded === true) return;
   await pool.session(applySettings);
   await requireTls(pool, trustedSecrets, now.port === null ? {} : { host: '127.0.0.1', port: now.port });
+}
+
+/** See `TlsPort`. */
+export async function readTlsAbility(pool: DatabasePool, checksCertificate: boolean): Promise<TlsAbility> {
+  const rows = await pool.query<SslSetting>("SELECT name, setting, source FROM pg_settings WHERE name LIKE 'ssl%'");
+  return {
+    cannotOffer: checksCertificate ? OTHER_CERTIFICATE_SENTENCE : findRefusal(rows),
+    ownFile: await findOwnFile(pool, rows),
+  };
+}
+
+interface SslSetting {
+  name: string;
+  setting: string;
+  source: string;
+}
+
+function valueIn(rows: readonly SslSetting[], wanted: string): string {
+  return rows.find(({ name }) => name === wanted)?.setting ?? '';
+}
+
+function findRefusal(rows: readonly SslSetting[]): Sentence | null {
+  if (valueIn(rows, 'ssl_library') === '') return say('PostgreSQL was built without TLS.');
+  // The command line overrides ALTER SYSTEM.
+  const isFixed = ({ name, setting, source }: SslSetting): boolean =>
+    source === 'command line' && Object.entries(SETTINGS).some((ours) => ours[0] === name && ours[1] !== setting);
+  const fixed = rows.find(isFixed);
+  if (fixed !== undefined) return say("PostgreSQL's command line sets {setting}.", { setting: fixed.name });
+  try {
+    // PostgreSQL checks this list only while TLS is on. Node reads it with OpenSSL too.
+    createSecureContext({ ciphers: valueIn(rows, 'ssl_ciphers') });
+    return null;
+  } catch {
+    return say('PostgreSQL does not offer TLS, because its ssl_ciphers names no known cipher.');
+  }
+}
+
+async function findOwnFile(pool: DatabasePool, rows: readonly SslSetting[]): Promise<string | null> {
+  if (valueIn(rows, 'ssl') !== 'on') return null;
+  const authority = valueIn(rows, 'ssl_ca_file');
+  // After a disbanding, PostgreSQL may still have the files of the former cluster.
+  if (authority !== '' && authority !== TLS_AUTHORITIES_FILE) return authority;
+  const certificate = valueIn(rows, 'ssl_cert_file');
+  if (certificate === TLS_OWN_FILE) return null;
+  return SNAKEOIL.test(certificate) && !(await isSignedByAuthority(pool, certificate)) ? null : certificate;
+}
+
+/** Some admins copy their certificate over Debian's. */
+async function isSignedByAuthority(pool: DatabasePool, file: string): Promise<boolean> {
+  const rows = await pool.query<{ pem: Buffer | null }>('SELECT pg_read_binary_file($1, 0, 100000, true) AS pem', [
+    file,
+  ]);
+  const { pem } = onlyRow(rows);
+  try {
+    const { issuer, subject } = new X509Certificate(pem ?? '');
+    return issuer !== subject;
+  } catch {
+    // A missing or damaged file is no certificate to keep.
+    return false;
+  }
 }
 
 /** See `TlsPort`. */

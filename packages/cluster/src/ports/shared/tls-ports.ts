@@ -1,5 +1,6 @@
 /** How PostgreSQL servers connect to each other: the source of a standby, and TLS (docs/security.md#tls). */
 import type { Login } from '@proxpanel/contracts/cluster/peer';
+import type { Sentence } from '@proxpanel/contracts/messages/say';
 
 /** How a secondary connects to main, as in primary_conninfo. */
 export interface StandbySource {
@@ -30,7 +31,16 @@ export interface TlsIdentity {
   readonly trustedSecrets: readonly string[];
 }
 
+export interface TlsAbility {
+  /** Why `keepTls` would fail. null: no reason is known. */
+  readonly cannotOffer: Sentence | null;
+  /** The admin's own certificate or authority that PostgreSQL uses now. Debian's snakeoil certificate is none. */
+  readonly ownFile: string | null;
+}
+
 export interface TlsPort {
+  /** Changes nothing. */
+  tlsAbility(): Promise<TlsAbility>;
   /**
    * Writes this server's certificate, and the authorities that it trusts, into the data directory. Lets PostgreSQL offer TLS
    * with them, by a reload. Renews a certificate that ends soon. null: takes these settings back. May be repeated, and works

@@ -30,7 +30,7 @@ export function TlsRow({ status }: { status: ClusterStatus }) {
   const { cluster, actions, notices } = status;
   if (cluster === null) return null;
   const { tls } = cluster.settings;
-  const waiting = notices.find(({ code }) => code === 'tls_waiting');
+  const note = notices.find(({ code }) => code === 'tls_waiting') ?? cluster.tls_off_reason;
   const isWanted = tls === 'on' || tls === 'starting';
   return (
     <ActRow
@@ -44,9 +44,9 @@ export function TlsRow({ status }: { status: ClusterStatus }) {
       }
     >
       <Badge tone={tones[tls]}>{states()[tls]}</Badge>
-      {waiting === undefined ? null : (
+      {note === undefined ? null : (
         <p className="text-ink">
-          <Said of={waiting} />
+          <Said of={note} />
         </p>
       )}
     </ActRow>

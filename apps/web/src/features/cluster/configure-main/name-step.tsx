@@ -101,6 +101,7 @@ function Changes() {
           </Trans>
         </li>
         <li>{t`Logins for the other servers, each with a password of its own.`}</li>
+        <li>{t`A certificate for TLS between the servers, unless PostgreSQL has one of your own.`}</li>
         <li>
           <Trans>
             Later, for each server that joins: a replication slot, and its lines in{' '}

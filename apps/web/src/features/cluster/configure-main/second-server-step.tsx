@@ -43,6 +43,7 @@ export function SecondServerStep({ status }: { status: ClusterStatus }) {
             ? t`Give it a password (requirepass) and "bind * -::*" in redis.conf, and restart it.`
             : null}
         </Line>
+        <TlsLine status={status} />
         <Line state="note" title={t`The firewall lets the other server in`}>
           {t`Ports ${ports}. The other server tests them before it joins.`}
         </Line>
@@ -56,6 +57,31 @@ export function SecondServerStep({ status }: { status: ClusterStatus }) {
         </Link>
       </StepFoot>
     </>
+  );
+}
+
+/** An admin should decide about TLS now, because the first clone has all rows. */
+function TlsLine({ status: { cluster, actions } }: { status: ClusterStatus }) {
+  const open = useOpenDialog();
+  const title = t`TLS between the servers`;
+  const tls = cluster?.settings.tls;
+  if (tls === 'on' || tls === 'starting') return <Line state={tls === 'on' ? 'done' : 'waiting'} title={title} />;
+  return (
+    <Line state="todo" title={title}>
+      <p>{t`Every row that main writes crosses the network in clear. Passwords in it are hashed or encrypted.`}</p>
+      {cluster?.tls_off_reason === undefined ? null : <p className="break-words">{saidText(cluster.tls_off_reason)}</p>}
+      <div>
+        <ReasonedButton
+          compact
+          reasons={blockedBy(actions.change_settings)}
+          onClick={() => {
+            open({ kind: 'settings', to: 'tls_on' });
+          }}
+        >
+          {t`Switch it on…`}
+        </ReasonedButton>
+      </div>
+    </Line>
   );
 }
 
@@ -112,7 +138,7 @@ function stateOf(isDone: boolean | null | undefined): LineState {
   return isDone === false ? 'todo' : 'unknown';
 }
 
-function Line({ state, title, children }: { state: LineState; title: string; children: ReactNode }) {
+function Line({ state, title, children }: { state: LineState; title: string; children?: ReactNode }) {
   const { icon: Icon, colour, word } = marks()[state];
   return (
     <li className="flex gap-2.5 py-3">
