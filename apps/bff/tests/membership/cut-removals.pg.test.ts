@@ -8,7 +8,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killWhenWalIsCopied } from '@proxpanel/testbed/wal-copies';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { expectNoLogin, expectNoVoice, joinOnPaper, membershipIn, signIn } from '../support/removed-members.ts';
 import { addSubscriber, readNodeFile } from '../support/panel-status.ts';
 import { peerStatusCall, sendSigned } from '../support/signed-calls.ts';
@@ -62,7 +62,12 @@ let removedMember: NodeFile | null = null;
 
 beforeAll(async () => {
   const timers = { HEARTBEAT_INTERVAL_MS: '500', PROBE_INTERVAL_MS: '500' };
-  pair = await makePair({ environment: timers, postgresSettings: { autovacuum: false }, writers: true });
+  // The gate cannot pass on the handshake with which a panel checks its certificate.
+  pair = await makePair({
+    environment: { ...timers, ...IN_CLEAR },
+    postgresSettings: { autovacuum: false },
+    writers: true,
+  });
   for (const server of [pair.one, pair.other]) {
     const gate = await startStatementGate(server.ports.postgres, ofRemoval);
     gates.set(server, gate);

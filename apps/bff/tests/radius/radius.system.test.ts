@@ -175,6 +175,8 @@ test("RADIUS' role reads its views, keeps radacct, and nothing else", async () =
   const url = new URL(main.postgres.url('proxpanel', '127.0.0.1'));
   url.username = user;
   url.password = password;
+  // On loopback, this is also the address of the other member, which must use TLS.
+  url.searchParams.set('sslmode', 'no-verify');
   const client = new pg.Client({ connectionString: url.href });
   await client.connect();
   try {

@@ -9,7 +9,7 @@ import { fileForm } from '@proxpanel/cluster/ports/file-form';
 import { waitForStreaming, waitForWrites } from '@proxpanel/testbed/join-servers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, type Pair } from '@proxpanel/testbed/pair';
 import { membershipIn, signIn } from '../support/removed-members.ts';
 import { addSubscriber, readNodeFile, subscribersOf } from '../support/panel-status.ts';
 
@@ -26,7 +26,8 @@ let other: TestServer;
 let slotName: string;
 
 beforeAll(async () => {
-  pair = await makePair();
+  // The former version had no TLS.
+  pair = await makePair({ environment: IN_CLEAR });
   ({ one: main, other } = pair);
   ({ slotName } = pair.joined.secondary);
   await Promise.all([main.bff.stop(), other.bff.stop()]);

@@ -127,7 +127,17 @@ export async function expectNoLogin(copy: NodeFile, server: TestServer): Promise
 /** Tries a login. Returns PostgreSQL's error code, or "in" if PostgreSQL accepts the login. */
 export async function signIn(server: TestServer, login: Login, fromAddress = '127.0.0.1'): Promise<string> {
   const { host, port } = server.postgres;
-  const client = new pg.Client({ ...login, host, port, database: 'postgres', stream: () => socketFrom(fromAddress) });
+  // With TLS on, pg_hba.conf refuses a connection in clear before it looks at the login.
+  const [offered] = await server.postgres.query<{ ssl: string }>('SHOW ssl');
+  const ssl = offered?.ssl === 'on' && { rejectUnauthorized: false };
+  const client = new pg.Client({
+    ...login,
+    host,
+    port,
+    ssl,
+    database: 'postgres',
+    stream: () => socketFrom(fromAddress),
+  });
   try {
     await client.connect();
     return 'in';

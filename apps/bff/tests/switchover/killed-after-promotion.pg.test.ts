@@ -6,7 +6,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicMs } from '@proxpanel/testbed/ha/monotonic';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { waitForStatus } from '../support/panel-status.ts';
 import { startStatementGate, type StatementGate } from '../support/statement-gate.ts';
 import { askToSwitch, expectNothingLost, startClients, waitForOperation } from '../support/switchovers.ts';
@@ -18,7 +18,8 @@ let pair: Pair;
 let gate: StatementGate;
 
 beforeAll(async () => {
-  pair = await makePair({ writers: true });
+  // The gate cannot pass on the handshake with which a panel checks its certificate.
+  pair = await makePair({ writers: true, environment: IN_CLEAR });
   gate = await startStatementGate(pair.other.ports.postgres, hasEnded);
   const url = new URL(pair.other.postgres.url('proxpanel', '127.0.0.1'));
   url.port = String(gate.port);
