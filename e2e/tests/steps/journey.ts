@@ -68,6 +68,7 @@ async function configure(page: Page, main: TestServer): Promise<string> {
   const restart = left.filter({ hasText: 'Restart PostgreSQL once' });
   await expect(restart).toContainText('wal_log_hints');
   await expect(restart.getByRole('code')).toContainText(main.postgres.dataDirectory);
+  await expect(left.filter({ hasText: 'TLS between the servers' })).toContainText('done');
   await main.postgres.stop('fast');
   await main.postgres.start();
   await expect(left.first()).toContainText('No setting waits for a restart', { timeout: 60_000 });

@@ -37,7 +37,7 @@ export const clusterRoutes = (
     <Route path="change/:id" element={<Change />} />
     <Route path="set-up" element={<SetUp />} />
     <Route path="set-up/main" element={<SetUp way="main" />}>
-      {dialogs('rotate_secret')}
+      {dialogs('rotate_secret', 'settings')}
     </Route>
     <Route path="set-up/join" element={<SetUp way="join" />}>
       {dialogs('leave', 'settings')}
