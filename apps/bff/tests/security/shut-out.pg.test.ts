@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { ErrorReply } from '@proxpanel/contracts/fault';
-import { makePair, type Pair } from '@proxpanel/testbed/pair';
+import { IN_CLEAR, makePair, type Pair } from '@proxpanel/testbed/pair';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { cli } from '../support/command-line.ts';
@@ -39,7 +39,13 @@ describe.each([
   const panelOn = (server: TestServer) => server.panel().useToken(admin.session.token);
 
   beforeAll(async () => {
-    pair = await makePair({ names: { main: 'a', secondary: 'b' }, one: { name: 'a' }, other: { name: 'b' } });
+    // With TLS, Redis delivers nothing while a panel is off.
+    pair = await makePair({
+      environment: IN_CLEAR,
+      names: { main: 'a', secondary: 'b' },
+      one: { name: 'a' },
+      other: { name: 'b' },
+    });
     ({ one: a, other: b } = pair);
     admin = { isAlone, password: a.adminPassword, session: await signIn(a) };
     for (const round of ROUNDS) rounds[round] = await hire(admin, round, [a, b]);

@@ -91,6 +91,11 @@ test('without TLS, whoever listens between the servers hears all this', async ()
   ]);
 });
 
+test('without TLS, a secondary refuses a removal, because its reply would carry the new secret', async () => {
+  const { node_id: nodeId } = membershipIn(readNodeFile(other));
+  expectRefusal(await otherPanel.delete(`/api/cluster/nodes/${String(nodeId)}`), 'NOT_MAIN', 'in clear', 'DC1 Primary');
+});
+
 test('with TLS, nobody hears anything of it', async () => {
   await mainPanel.expectOk(mainPanel.patch('/api/cluster/settings', { tls: 'on' }));
   // On a busy machine, the first handshake may take too long. Then the calls go in clear until the next one.
