@@ -45,6 +45,9 @@ function summaryOf(test: ConnectionTest): string {
     case 'running':
       return t`${{ count: checks.length }} of ${{ all: connectionCheckNames.length }} checks done`;
     case 'passed':
+      if (checks.some(({ name, warning }) => name === 'database_port' && warning)) {
+        return t`Everything else is in place, but read the warning about TLS first.`;
+      }
       return main === null
         ? t`Everything needed is in place to join the main server.`
         : t`Everything needed is in place to join “${{ name: main.display_name }}”.`;
