@@ -4,8 +4,8 @@ import { errorFields } from '@proxpanel/contracts/defect';
 import { Fault, sentenceOf } from '@proxpanel/contracts/fault';
 import { inTurn, say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { Membership } from '../ports/node-file.ts';
+import { withTlsLeftOff } from '../state/begin-and-end.ts';
 import { changeMembership } from '../state/change-membership.ts';
-import { withSettings } from '../state/member-list.ts';
 import { tlsIdentityOf } from './advance-tls.ts';
 import type { MembershipContext } from './context.ts';
 import { findTlsObstacle } from './tls-obstacle.ts';
@@ -45,7 +45,7 @@ export async function offerFirstTls(context: MembershipContext, membership: Memb
 
 async function leaveOff(context: MembershipContext, settings: ClusterSettings, reason: Sentence): Promise<void> {
   await context.rows.patchConfig({ settings });
-  await changeMembership(context, (now) => ({ ...withSettings(now, settings), tls_off_reason: reason }));
+  await changeMembership(context, (now) => withTlsLeftOff(now, reason));
 }
 
 function sayLeftOff(why: Phrase): Sentence {

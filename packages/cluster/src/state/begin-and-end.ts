@@ -3,7 +3,7 @@
  * Pure functions.
  */
 import type { MemberLogins } from '@proxpanel/contracts/cluster/member-keys';
-import { inTurn, type Phrase } from '@proxpanel/contracts/messages/say';
+import { inTurn, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { WallMs } from '../ports/clocks.ts';
 import type { Membership, NodeFile } from '../ports/node-file.ts';
 import type { OwnServer } from '../ports/own-server.ts';
@@ -22,6 +22,11 @@ export function withNewCluster(
   const known = { ...withDatabaseLogins(file, made.logins), address: made.address };
   const peers = [ownPeer(known, membership, made.own, 'main')];
   return { ...known, membership: { ...membership, peers }, ended_membership: null, join_script: null };
+}
+
+/** Records that the main of a new cluster could not offer TLS. */
+export function withTlsLeftOff(membership: Membership, reason: Sentence): Membership {
+  return { ...membership, settings: { ...membership.settings, tls: 'off' }, tls_off_reason: reason };
 }
 
 /** Takes `withNewCluster` back, because the cluster's rows could not be written. `before`: node.json before the set-up. */
