@@ -152,11 +152,17 @@ test(
     await waitUntilProtected(members);
     await beginDump(spare);
     report(`failover with a dump: ${await gapOf(spare, () => cutPower(main))}`);
-    await boot(main);
-    await waitUntilProtected(members);
     expect(await runTimer(spare)).toContain('Saved: ');
     expect(await countEvents(spare, FAILED)).toBe(0);
     await sql(spare, 'DROP TABLE history');
+    await boot(main);
+    // The writer's last row may exist only there.
+    const rejoin = async () => {
+      const self = (await readStatus(main.panel)).nodes.find(({ is_self: isSelf }) => isSelf);
+      if (self?.status === 'diverged') await bash(main, 'proxpanel-cluster rejoin --yes --run');
+      return self?.is_main === false && self.status === 'online';
+    };
+    await waitFor(rejoin, { describe: 'the old main to follow', intervalMs: 1_000, deadlineMs: 600_000 });
     await bash(spare, 'proxpanel-cluster resume');
   },
 );
