@@ -34,14 +34,18 @@ require_node_modules() {
     CI=true npm_config_user_agent=pnpm/$PNPM_VERSION pnpm install --frozen-lockfile </dev/null >&2 || fail "pnpm install failed"
     touch $stamp
   fi
-  # Whoever has node_modules/.bin in the PATH then uses this Node too.
-  ln -sf "$node" node_modules/.bin/node
+  link_node
 }
+
+# Whoever has node_modules/.bin in the PATH then uses this Node too.
+link_node() { ln -sf "$node" node_modules/.bin/node; }
 
 build() {
   PROXPANEL_BUILD=$(sh packages/testbed/version-of-commit.sh)
   export PROXPANEL_BUILD
   pnpm exec turbo run build --output-logs=errors-only </dev/null >&2 || fail "The build failed"
+  # `pnpm exec` first installs again if the checkout was moved or a package.json has changed, and that removes the link.
+  link_node
 }
 
 # Groups of src/setup/requirements.ts. `start` and `test` install theirs themselves.

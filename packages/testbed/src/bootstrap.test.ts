@@ -8,13 +8,16 @@ import { expect, test } from 'vitest';
 
 const script = join(import.meta.dirname, '../bootstrap.sh');
 
-/** Makes a repository whose command `check` prints "checked". */
+/** Makes a repository whose command `check` prints "checked", and whose `package` prints the version of the linked Node. */
 async function makeRepository() {
   const root = await mkdtemp(join(tmpdir(), 'proxpanel-bootstrap-'));
   const [, version = ''] = /^PNPM_VERSION=(.+)$/m.exec(await readFile(script, 'utf8')) ?? [];
   const files = {
     'pnpm-lock.yaml': '',
     '.tools/node_modules/pnpm/package.json': JSON.stringify({ version }, null, 2),
+    '.tools/node_modules/.bin/pnpm': '#!/bin/sh\nrm node_modules/.bin/node',
+    'packaging/debian/build.sh': 'node_modules/.bin/node --version',
+    'packages/testbed/version-of-commit.sh': '',
     'packages/testbed/src/commands/check.ts': "process.stdout.write('checked');",
     'packages/testbed/src/commands/install.ts': '',
     'packages/testbed/require-node.sh': await readFile(join(script, '../require-node.sh'), 'utf8'),
@@ -42,6 +45,16 @@ test('the second command finds the Node that the first one has linked', async ()
       timeout: 30_000,
     });
   for (const _ of ['first', 'second', 'third']) expect(await run()).toMatchObject({ stdout: 'checked' });
+});
+
+test('the package gets Node although pnpm removes its link, as it does in a moved checkout', async () => {
+  await using repository = await makeRepository();
+  const { root } = repository;
+  const { stdout } = await promisify(execFile)('sh', [join(root, 'packages/testbed/bootstrap.sh'), 'package'], {
+    env: { PATH: [join(root, 'machine'), '/usr/bin', '/bin'].join(':') },
+    timeout: 30_000,
+  });
+  expect(stdout.trim()).toBe(process.version);
 });
 
 test('every file of the pnpm that is installed has a known hash', async () => {
