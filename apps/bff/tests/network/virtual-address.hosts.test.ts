@@ -1,6 +1,6 @@
 /**
- * keepalived on both servers, through a planned change and a death: the virtual address is at main, and never at the
- * secondary (docs/load-balancers.md#keepalived).
+ * keepalived and the manual's firewall on both servers, through a planned change and a death: the virtual address is at main, and
+ * at the secondary while there is none (docs/load-balancers.md#keepalived).
  *
  * @module-tag long
  */
@@ -10,52 +10,41 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { makePair, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
-import { addSubscriber, readNodeFile, subscribersOf } from '../support/panel-status.ts';
+import { addSubscriber, readStatus, subscribersOf } from '../support/panel-status.ts';
 import { askToSwitch, waitForOperation } from '../support/switchovers.ts';
 import { startKeepalived, type VirtualAddress } from '../support/virtual-address.ts';
 
 let pair: Pair;
 let virtual: VirtualAddress;
-let firstMain: TestServer;
 
 beforeAll(async () => {
   const environment = { AUTO_FAILOVER: 'true', FAILOVER_AFTER_MS: '3000', DB_DOWN_AFTER_MS: '60000' };
   pair = await makePair({ environment, mode: 'hosts' });
-  ({ main: firstMain } = await waitUntilSettled(pair));
-  virtual = await startKeepalived([pair.one, pair.other]);
+  await waitUntilSettled(pair);
+  virtual = await startKeepalived(pair.one, pair.other);
 }, 240_000);
 
 afterAll(() => pair.testbed.dispose());
 
-/** The address is at main, and a subscriber who is added there is in main's database. */
-async function expectAt(main: TestServer, username: string): Promise<void> {
-  await waitFor(() => virtual.changes(), {
-    describe: `${main.name} to have the address`,
-    until: (changes) => changes.at(-1)?.server === main.name && changes.at(-1)?.hasIt === true,
+/** Waits until only this server has the address, and signs in there. */
+async function signInAt(server: TestServer): Promise<PanelClient> {
+  const holders = () =>
+    [pair.one.name, pair.other.name].filter(
+      (name) => virtual.changes().findLast((each) => each.server === name)?.hasIt,
+    );
+  await waitFor(holders, {
+    describe: `only ${server.name} to have the address`,
+    until: (names) => names.join() === server.name,
   });
   const panel = new PanelClient(virtual.url, pair.one.adminPassword);
   await waitFor(() => panel.signIn(), { describe: 'to sign in at the address' });
-  await addSubscriber(panel, username);
-  expect(await subscribersOf(main)).toContain(username);
+  return panel;
 }
 
-/** Whoever took the address was main at that moment, and the other one had let it go. */
-function expectOnlyMains(): void {
-  const servers = [pair.one, pair.other];
-  // The old main learns of the last promotion a moment later than the others.
-  const lists = servers.map((server) => readNodeFile(server).membership?.promotions ?? []);
-  const promotions = lists.reduce((one, other) => (one.length > other.length ? one : other));
-  const mainAt = (atMs: number): string | undefined => {
-    const last = promotions.findLast(({ at }) => Date.parse(at) <= atMs);
-    if (last === undefined) return firstMain.name;
-    return servers.find((server) => readNodeFile(server).membership?.node_id === last.node_id)?.name;
-  };
-  let holder = 'nobody';
-  for (const { server, hasIt, atMs } of virtual.changes()) {
-    // eslint-disable-next-line vitest/no-conditional-expect -- a server may give up the address at any time
-    if (hasIt) expect({ holder, main: mainAt(atMs) }).toEqual({ holder: 'nobody', main: server });
-    holder = hasIt ? server : 'nobody';
-  }
+/** The address is at main, and a subscriber who is added there is in main's database. */
+async function expectAt(main: TestServer, username: string): Promise<void> {
+  await addSubscriber(await signInAt(main), username);
+  expect(await subscribersOf(main)).toContain(username);
 }
 
 test('a planned change: the address goes over to the new main', async () => {
@@ -65,16 +54,22 @@ test('a planned change: the address goes over to the new main', async () => {
   expect(operation.state, JSON.stringify(operation)).toBe('completed');
   await expectAt(secondary, 'changed');
   await waitUntilSettled(pair);
-  expectOnlyMains();
 });
 
-test('main is killed: the one that takes over gets the address, and keeps it when the old one returns', async () => {
+test('main is killed: the secondary gets the address before it takes over, and keeps it when the old main returns', async () => {
   const { main, secondary } = await waitUntilSettled(pair);
+  const own = await secondary.panel().signIn();
+  const until = new Date(Date.now() + 3_600_000).toISOString();
+  await own.expectOk(own.post('/api/cluster/hold', { until, reason: 'a countdown of any length' }));
   await killQuietly(main, secondary);
-  await expectAt(secondary, 'killed');
+  const shared = await signInAt(secondary);
+  expect((await readStatus(shared)).server.role).toBe('secondary');
+  const changes = virtual.changes();
+  await own.expectOk(own.delete('/api/cluster/hold'));
+  await waitFor(() => readStatus(shared), { describe: 'the takeover', until: ({ server }) => server.role === 'main' });
   await main.start();
   await waitUntilSettled(pair);
   await waitFor(() => virtual.lastCheck(main) === 22, { describe: 'the check to be refused by the returned server' });
   await expectAt(secondary, 'returned');
-  expectOnlyMains();
+  expect(virtual.changes()).toEqual(changes);
 });

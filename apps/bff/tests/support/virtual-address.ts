@@ -20,10 +20,21 @@ export interface VirtualAddress {
   lastCheck(server: TestServer): number | undefined;
 }
 
-/** Starts keepalived on each server. Only in hosts mode. It ends with the testbed. */
-export async function startKeepalived(servers: readonly TestServer[]): Promise<VirtualAddress> {
+/** Loads the rules of docs/security.md#ports. They also let the test in, which reads the servers' databases from outside. */
+async function loadFirewall(server: TestServer, other: TestServer): Promise<void> {
+  const rules = (/<<'RULES'\n(.*\n)RULES/s.exec(blockNamed('firewall'))?.[1] ?? '')
+    .replaceAll('203.0.113.11', other.address)
+    .replace('iif lo accept', 'iifname != "eth0" accept');
+  const { exitCode, stderr } = await server.run(['nft', '--file', '-'], { input: rules });
+  if (rules === '' || exitCode !== 0) throw new Error(`The manual's firewall was not loaded. ${stderr}`);
+}
+
+/** Starts keepalived on both servers, behind the manual's firewall. Only in hosts mode. It ends with the testbed. */
+export async function startKeepalived(one: TestServer, other: TestServer): Promise<VirtualAddress> {
+  const servers = [one, other];
+  await Promise.all([loadFirewall(one, other), loadFirewall(other, one)]);
   // Hosts have the numbers from 10 to 39 of this network.
-  const address = servers[0]?.address.replace(/\d+$/, '100') ?? '';
+  const address = one.address.replace(/\d+$/, '100');
   const settings = blockNamed('keepalived').replace('192.0.2.10/24', `${address}/25`);
   const fileOf = (server: TestServer, name: string) => join(server.directory, `keepalived.${name}`);
   for (const server of servers) {
@@ -44,7 +55,7 @@ export async function startKeepalived(servers: readonly TestServer[]): Promise<V
     }));
   return {
     url: `http://${address}`,
-    changes: () => servers.flatMap(changesOn).toSorted((one, other) => one.atMs - other.atMs),
+    changes: () => servers.flatMap(changesOn).toSorted((first, second) => first.atMs - second.atMs),
     lastCheck(server) {
       const codes = [...readFileSync(fileOf(server, 'log'), 'utf8').matchAll(/`takes_writes` now returning (\d+)/g)];
       const code = codes.at(-1)?.[1];
