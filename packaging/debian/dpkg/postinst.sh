@@ -58,7 +58,8 @@ done
 [ -d /run/systemd/system ] || exit 0
 # Left by 2.1.0, which also raised logind's InhibitDelayMaxSec. The unit of logind has no reload in Debian 12.
 if [ -S /run/proxpanel-inhibitor.sock ]; then
-  systemctl stop proxpanel-inhibitor.socket || true
+  # dpkg has deleted the unit's file, so systemctl would tell the admin to run the daemon-reload that follows below.
+  systemctl stop proxpanel-inhibitor.socket 2>/dev/null || true
   systemctl kill --kill-whom=main --signal=HUP systemd-logind.service 2>/dev/null || true
 fi
 systemctl daemon-reload

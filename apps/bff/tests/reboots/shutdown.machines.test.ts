@@ -172,7 +172,7 @@ describe('Debian 12, installed with 2.1.0', () => {
     expect(await bash(main, 'systemd-inhibit --list')).toContain('ProxPanel');
     for (const member of [spare, main]) {
       await member.machine.put(process.env['PROXPANEL_PACKAGE'] ?? '', 'root/proxpanel_1_amd64.deb');
-      await bash(member, `cd; ${blockNamed('update-panel')}`);
+      expect(await bash(member, `cd; exec 2>&1; ${blockNamed('update-panel')}`)).not.toContain('daemon-reload');
       expect(await bash(member, 'systemd-inhibit --list')).toContain('No inhibitors');
       expect(await bash(member, 'systemctl list-units --all --type=service,socket')).not.toContain('inhibitor');
       const manager = 'org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager';
