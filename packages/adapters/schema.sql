@@ -1,4 +1,4 @@
--- The panel's database after the migration 0034_radius_functions, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0036_chosen_time_zone, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -541,6 +541,7 @@ CREATE TABLE radius_settings (
   interval_changed_at timestamp(3) with time zone NOT NULL DEFAULT now(),
   router_logins text[] NOT NULL DEFAULT '{}'::text[],
   row_version integer NOT NULL DEFAULT 0,
+  time_zone_chosen_at timestamp(3) with time zone,
   CONSTRAINT radius_settings_pkey PRIMARY KEY (the_only),
   CONSTRAINT radius_settings_interim_interval_seconds_check CHECK (interim_interval_seconds >= 60 AND interim_interval_seconds <= 86400),
   CONSTRAINT radius_settings_the_only_check CHECK (the_only)
@@ -1611,6 +1612,17 @@ AS $function$
   EXCEPTION WHEN data_exception THEN RETURN NULL;
   END $function$;
 
+CREATE FUNCTION panel_parse_time_as(written text, in_zone text, date_order text)
+ RETURNS timestamp with time zone
+ LANGUAGE plpgsql
+ STABLE
+ SET "DateStyle" TO 'ISO'
+AS $function$
+  BEGIN
+    PERFORM set_config('DateStyle', date_order, true);
+    RETURN panel_parse_time(written, in_zone);
+  END $function$;
+
 CREATE FUNCTION panel_part_sessions()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1959,16 +1971,24 @@ CREATE FUNCTION panel_time_of(written text)
  LANGUAGE plpgsql
  STABLE
 AS $function$
-   DECLARE
-     chosen text := (SELECT setting FROM pg_settings
-                      WHERE name = 'TimeZone' AND source IN ('session', 'client', 'user', 'database user'));
-     parsed timestamptz := panel_parse_time(written, coalesce(chosen, panel_time_zone()));
-   BEGIN
-     IF parsed IS NULL OR parsed < '1970-01-01Z' OR parsed >= '9999-01-01Z' THEN
-       PERFORM panel_refuse(format('"%s" is no time.', written), 'Write for example: 31 Dec 2026 23:59:59', '22007');
-     END IF;
-     RETURN parsed;
-   END $function$;
+  DECLARE
+    chosen jsonb := (SELECT jsonb_object_agg(name, setting) FROM pg_settings
+                      WHERE name IN ('TimeZone', 'DateStyle') AND source IN ('session', 'client', 'user', 'database user'));
+    in_zone text := coalesce(chosen ->> 'TimeZone', panel_time_zone());
+    parsed timestamptz := panel_parse_time(written, in_zone);
+  BEGIN
+    IF parsed IS NULL OR parsed < '1970-01-01Z' OR parsed >= '9999-01-01Z' THEN
+      PERFORM panel_refuse(format('"%s" is no time.', written), 'Write for example: 31 Dec 2026 23:59:59', '22007');
+    END IF;
+    IF chosen ->> 'DateStyle' IS NULL
+       AND (parsed <> panel_parse_time_as(written, in_zone, 'MDY') OR parsed <> panel_parse_time_as(written, in_zone, 'DMY')) THEN
+      PERFORM panel_refuse(
+        format('"%s" does not say which number is the day. If the month comes first, run: ALTER ROLE %I SET DateStyle = ''ISO, MDY''',
+               written, session_user),
+        'If the day comes first, use ''ISO, DMY''. Then connect again. Or write for example: 2026-12-31', '22007');
+    END IF;
+    RETURN parsed;
+  END $function$;
 
 CREATE FUNCTION panel_time_zone()
  RETURNS text

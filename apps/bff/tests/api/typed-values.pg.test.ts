@@ -58,11 +58,12 @@ test('a change and an invoice take a date too, but no ambiguous one', async () =
   expect(invoice).toMatchObject({ due_at: THIRD_OF_APRIL });
 });
 
-test('SQL refuses a count of days, and still reads dates with the month first', async () => {
+test('SQL refuses a count of days and an ambiguous date, and reads a clear one with the month first', async () => {
   await expect(server.postgres.query("SELECT panel_time_of('46480')")).rejects.toThrow('is no time');
-  expect(
-    await server.postgres.query("SELECT panel_time_of('04/03/2027') AS a, panel_time_of('04.13.2027') AS b"),
-  ).toEqual([{ a: new Date(THIRD_OF_APRIL), b: new Date('2027-04-12T21:00Z') }]);
+  await expect(server.postgres.query("SELECT panel_time_of('04/03/2027')")).rejects.toThrow('which number is the day');
+  expect(await server.postgres.query("SELECT panel_time_of('04.13.2027') AS at")).toEqual([
+    { at: new Date('2027-04-12T21:00Z') },
+  ]);
 });
 
 test.each([

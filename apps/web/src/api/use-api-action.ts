@@ -24,6 +24,7 @@ const ACTIONS = {
   allowAsync: SLOW_CLUSTER,
   changeInvoice: PANEL,
   changePlacement: CLUSTER,
+  changeRadiusSettings: PANEL,
   changeRetention: PANEL,
   changeSettings: CLUSTER,
   changeSubscriber: PANEL,

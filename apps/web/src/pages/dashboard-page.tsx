@@ -3,6 +3,7 @@ import { useDashboard } from '../api/dashboard.ts';
 import { notLoaded } from '../api/not-loaded.ts';
 import { canSeeAll, useMe } from '../api/session.ts';
 import { OpenList } from '../features/cluster/verdict/open-list.tsx';
+import { TimeZoneNotice } from '../features/panel/company/time-zone-notice.tsx';
 import { HeldNotice } from '../features/panel/nas/held-notice.tsx';
 import { Dashboard } from '../features/panel/dashboard/dashboard.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
@@ -18,6 +19,7 @@ export function DashboardPage() {
       <h1 className="mb-5 text-2xl font-semibold">{t`Dashboard`}</h1>
       {seesAll ? <HeldNotice /> : null}
       <OpenList />
+      <TimeZoneNotice />
       {dashboard.data === undefined || dashboard.isError ? <NotLoaded {...notLoaded(dashboard)} /> : null}
       {dashboard.data === undefined ? null : <Dashboard dashboard={dashboard.data} />}
     </>

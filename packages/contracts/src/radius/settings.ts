@@ -13,7 +13,12 @@ const radiusSettingsSchema = z.object({
   /** The subscribers who may log in to a router itself. */
   router_logins: z.array(z.string()),
 });
-export const radiusSettingsReplySchema = z.object({ settings: radiusSettingsSchema, row_version: rowVersionSchema });
+export const radiusSettingsReplySchema = z.object({
+  settings: radiusSettingsSchema,
+  row_version: rowVersionSchema,
+  /** The zone is UTC, and nobody has chosen it. Missing in a forwarded reply of a main with 2.2.0. */
+  needs_time_zone: z.boolean().optional(),
+});
 
 export const changeRadiusSettingsBodySchema = z
   .object({

@@ -3,6 +3,10 @@
 const DAY_MS = 86_400_000;
 const MAX_CACHED_DAYS = 20_000;
 
+/** Says whether this is one of tzdata's names for UTC. Debian's is `Etc/UTC`. */
+export const isUtc = (zone: string): boolean =>
+  /^(?:Etc\/)?(?:UTC|UCT|Universal|Zulu|Greenwich|GMT(?:[+-]?0)?)$/.test(zone);
+
 export const hasOffset = (time: string): boolean => /(?:Z|[+-]\d\d:\d\d)$/.test(time);
 
 /**

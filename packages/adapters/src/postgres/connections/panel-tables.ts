@@ -81,7 +81,11 @@ export interface PanelTables {
   /** A view. It calculates what each subscriber has used of the quotas. */
   fup_states: QuotaUse & { subscriber_id: number };
   panel_settings: PanelSettings & { the_only: Generated<boolean>; row_version: Generated<number> };
-  radius_settings: ReplyOf<'readRadiusSettings'>['settings'] & { interval_changed_at: string; row_version: number };
+  radius_settings: ReplyOf<'readRadiusSettings'>['settings'] & {
+    interval_changed_at: string;
+    time_zone_chosen_at: string | null;
+    row_version: number;
+  };
   /** Only the database's own triggers write this table. */
   reseller_counts: { reseller_id: number; subscribers: number };
   radacct: RadacctTable;

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { prepareDatabase } from '../panel-store/panel-role.ts';
+import { createRadiusSettingsStore } from '../panel-store/radius-settings.ts';
 import { createResellerStore } from '../panel-store/users.ts';
 import { differencesForOlderPanel, readSchema } from '../testing/schema-differences.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
@@ -105,6 +106,17 @@ test('a migration lets a running record end, and waits for no reader of the subs
     },
     { timeoutMs: 30_000 },
   );
+});
+
+test('a time zone that was chosen before the migration counts as chosen', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  await migrateTo(connections, '0035_ambiguous_dates');
+  const store = createRadiusSettingsStore(connections.cluster);
+  await store.update({ row_version: 0, time_zone: 'Asia/Baghdad' }, 'admin');
+  await store.update({ row_version: 1, time_zone: 'UTC' }, 'admin');
+  await migrate(connections, recordingLog());
+  expect(await store.read()).toMatchObject({ settings: { time_zone: 'UTC' }, needs_time_zone: false });
 });
 
 const LARGE_TABLES = `

@@ -43,6 +43,8 @@ const frozen: Readonly<Record<string, string>> = {
   '0032_invoice_indexes': '698184bf140a8a2f2cf85a3d9be190a955e4d29ec88e7f60bdbe5e70868e1075',
   '0033_audit_indexes': 'dacbdc05a2ed925b23a2277d04023a40366b000e801d92cde4b0844419271176',
   '0034_radius_functions': 'faeefc7b7161aaf131438bb862999ddcbca935dec9165b55ad087069771a61c7',
+  '0035_ambiguous_dates': '7498840c50b2218bdf88d4ab9a9fbfb006f403751efbeb0ac6c467a7d64f3beb',
+  '0036_chosen_time_zone': 'eabe62aed4c49b226f036cd05f433bb4a686fb41a58987be3c23956771b6bb27',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -9,6 +9,7 @@ import { nodeStatusSchema, roleSchema, severitySchema } from '@proxpanel/contrac
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { Connections } from '../connections/connection.ts';
 import { sqlState } from '../connections/faults.ts';
+import { AMBIGUOUS_DATES } from './ambiguous-dates.ts';
 import { COA } from './coa.ts';
 import { FIXED_IP } from './fixed-ip.ts';
 import { JOURNAL } from './journal.ts';
@@ -472,5 +473,21 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0034_radius_functions': {
     up: (db) => runStatements(db, ...RADIUS_FUNCTIONS),
+  },
+  '0035_ambiguous_dates': {
+    up: (db) => runStatements(db, ...AMBIGUOUS_DATES),
+  },
+  '0036_chosen_time_zone': {
+    up: (db) =>
+      runStatements(
+        db,
+        LIMIT_LOCK_WAIT,
+        'ALTER TABLE radius_settings ADD COLUMN IF NOT EXISTS time_zone_chosen_at timestamptz(3)',
+        // Sign-ins wait for this, so it names the expression of the index `audit_log_by_record`.
+        `UPDATE radius_settings SET time_zone_chosen_at = chosen.at
+           FROM (SELECT max(at) FILTER (WHERE entity = 'settings' AND changes ? 'time_zone') AS at
+                   FROM audit_log WHERE left(entity_id, 100) COLLATE "C" = 'radius') AS chosen
+          WHERE chosen.at IS NOT NULL`,
+      ),
   },
 };

@@ -32,6 +32,23 @@ const addSession = (at: string): string =>
   `INSERT INTO radacct (acctsessionid, acctuniqueid, username, nasipaddress, acctstarttime, acctupdatetime, acctoutputoctets)
    VALUES ('s', gen_random_uuid(), 'anna', '10.0.0.1', '${at}', '${at}', 1000)`;
 
+test('a zone is needed while it is UTC and nobody has chosen it', async () => {
+  const needsZoneIn = async (zone: string) => {
+    await database.server.query('UPDATE radius_settings SET time_zone = $1', [zone]);
+    return (await createRadiusSettingsStore(database.panel).read()).needs_time_zone;
+  };
+  expect(await needsZoneIn('Asia/Baghdad')).toBe(false);
+  expect(await needsZoneIn('UTC')).toBe(true);
+  await change({ router_logins: [] });
+  expect(await needsZoneIn('Etc/UTC')).toBe(true);
+  await change({ time_zone: 'Etc/UTC' });
+  expect(await needsZoneIn('Etc/UTC')).toBe(false);
+  expect((await database.newAudit()).map(({ changes }) => changes)).toEqual([
+    {},
+    { time_zone: ['Etc/UTC', 'Etc/UTC'] },
+  ]);
+});
+
 test('every subscriber is asked for interims, and a program may still clear radreply', async () => {
   const read = () => database.server.query("SELECT attribute, value FROM radreply WHERE username = 'noc'");
   expect(await read()).toEqual([{ attribute: 'Acct-Interim-Interval', value: '300' }]);

@@ -2,6 +2,7 @@
 import { sql } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
 import { DEFAULT_INTERIM_INTERVAL_SECONDS } from '@proxpanel/contracts/radius/settings';
+import { isUtc } from '@proxpanel/contracts/values/time-zone';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { RadiusSettingsStore } from '@proxpanel/panel/ports';
 import { differences, requireSameVersion, withAuditRow, type Changing } from './audit.ts';
@@ -9,22 +10,34 @@ import { unlessTableMissing } from '../connections/before-migration.ts';
 import { readTimeZone } from './business-calendar.ts';
 
 const COLUMNS = ['time_zone', 'interim_interval_seconds', 'router_logins', 'row_version'] as const;
+/** False before the migration that adds the column, because a choice could not be stored then. */
+const IS_ZONE_UNCHOSEN = sql<boolean>`to_jsonb(radius_settings) @> '{"time_zone_chosen_at": null}'`.as(
+  'isZoneUnchosen',
+);
+
+const selectSettings = (db: DatabasePool['db']) =>
+  db.selectFrom('radius_settings').select([...COLUMNS, IS_ZONE_UNCHOSEN]);
 
 export function createRadiusSettingsStore(panel: DatabasePool): RadiusSettingsStore {
   return {
     async read() {
-      const stored = panel.guard(() => panel.db.selectFrom('radius_settings').select(COLUMNS).executeTakeFirst());
-      const { row_version: rowVersion, ...settings } = (await unlessTableMissing(stored, undefined)) ?? {
+      const stored = panel.guard(() => selectSettings(panel.db).executeTakeFirst());
+      const {
+        row_version: rowVersion,
+        isZoneUnchosen,
+        ...settings
+      } = (await unlessTableMissing(stored, undefined)) ?? {
         time_zone: await readTimeZone(panel),
         interim_interval_seconds: DEFAULT_INTERIM_INTERVAL_SECONDS,
         router_logins: [],
         row_version: 0,
+        isZoneUnchosen: false,
       };
-      return { settings, row_version: rowVersion };
+      return { settings, row_version: rowVersion, needs_time_zone: isZoneUnchosen && isUtc(settings.time_zone) };
     },
     update: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
-        const before = await change.selectFrom('radius_settings').select(COLUMNS).forUpdate().executeTakeFirstOrThrow();
+        const before = await selectSettings(change).forUpdate().executeTakeFirstOrThrow();
         requireSameVersion('the settings', body.row_version, before.row_version);
         const zone = body.time_zone ?? before.time_zone;
         const settings = {
@@ -35,14 +48,23 @@ export function createRadiusSettingsStore(panel: DatabasePool): RadiusSettingsSt
         const added = settings.router_logins.filter((name) => !before.router_logins.includes(name));
         await requireSubscribers(change, added);
         const changes = differences(forAudit(before), forAudit(settings));
+        const isFirstChoice = before.isZoneUnchosen && body.time_zone !== undefined;
+        // To keep the zone is a choice too, so the audit log says who made it.
+        if (isFirstChoice) changes['time_zone'] ??= [zone, zone];
         const rowVersion = before.row_version + 1;
-        const changedAt = 'interim_interval_seconds' in changes ? sql<string>`now()` : undefined;
+        const now = sql<string>`now()`;
         await change
           .updateTable('radius_settings')
-          .set({ ...settings, row_version: rowVersion, interval_changed_at: changedAt })
+          .set({
+            ...settings,
+            row_version: rowVersion,
+            interval_changed_at: 'interim_interval_seconds' in changes ? now : undefined,
+            time_zone_chosen_at: isFirstChoice ? now : undefined,
+          })
           .execute();
         await audit({ actor, action: 'change', entity: 'settings', entityId: 'radius', changes });
-        return { settings, row_version: rowVersion };
+        const needsZone = before.isZoneUnchosen && !isFirstChoice && isUtc(zone);
+        return { settings, row_version: rowVersion, needs_time_zone: needsZone };
       }),
   };
 }

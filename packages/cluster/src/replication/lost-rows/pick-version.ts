@@ -18,7 +18,12 @@ import type { Decision } from './suspect-duplicate.ts';
 import { bookkeeping, updateRow } from './update-row.ts';
 
 /** Each server sets these times by itself, so they alone are no reason to ask. */
-const OWN_TIMES: readonly string[] = ['sessions_valid_from', 'confirmed_at', 'interval_changed_at'];
+const OWN_TIMES: readonly string[] = [
+  'sessions_valid_from',
+  'confirmed_at',
+  'interval_changed_at',
+  'time_zone_chosen_at',
+];
 
 export async function repeatChange(
   task: RowTask,

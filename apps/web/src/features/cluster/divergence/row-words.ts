@@ -82,6 +82,7 @@ const INTERNAL: ReadonlySet<string> = new Set([
   'open_sessions',
   'confirmed_at',
   'interval_changed_at',
+  'time_zone_chosen_at',
   'cluster_id',
 ]);
 
