@@ -2,7 +2,9 @@
 import pg from 'pg';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
+import { keepStatementsOutOfLog } from '../panel-store/quiet-log.ts';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
+import { connect } from '../testing/test-database.ts';
 
 const encryptionKey = 'a0'.repeat(32);
 const seal = createColumnSeal(encryptionKey);
@@ -182,24 +184,62 @@ test.each([
   expect(await subscriberOf('eve')).toBeUndefined();
 });
 
-test("PostgreSQL's log quotes the password of a refused write, unless it is a parameter or the login's quoting is off", async () => {
-  const refuse = async (client: pg.Client, value: string, values: string[] = []): Promise<void> => {
-    const statements = [
-      `INSERT INTO radcheck (username, attribute, op, value) VALUES ('no name', 'Cleartext-Password', ':=', ${value})`,
-      `INSERT INTO nas (nasname, shortname, secret) VALUES ('no address', 'refused', ${value})`,
-    ];
-    for (const text of statements) await expect(client.query(text, values)).rejects.toThrow(/user name|no address/);
+test("PostgreSQL's log has the reason of a refused write, but not its password", async () => {
+  await database.server.query(
+    'CREATE TABLE own (name text NOT NULL, password text); GRANT INSERT, SELECT ON own TO billing',
+  );
+  const check = "INSERT INTO radcheck (username, attribute, value) VALUES ('no name', 'Cleartext-Password',";
+  await expect(tool.query(`${check} 'hidden-statement')`)).rejects.toThrow('user name');
+  await expect(tool.query(`DO $$ BEGIN ${check} 'hidden-context'); END $$`)).rejects.toThrow('user name');
+  // The program itself still gets all details.
+  await expect(tool.query("INSERT INTO own VALUES (NULL, 'hidden-row')")).rejects.toMatchObject({
+    detail: expect.stringContaining('hidden-row'),
+  });
+  const verbose = await connectAsTool('-c log_parameter_max_length_on_error=-1');
+  onTestFinished(() => verbose.end());
+  const router = "INSERT INTO nas (nasname, shortname, secret) VALUES ('last refusal', 'refused', $1)";
+  await expect(verbose.query(router, ['hidden-parameter'])).rejects.toThrow('no address');
+  await expect.poll(() => database.server.readLog()).toMatch(/ERROR: .*"last refusal" is no address/);
+  expect(database.server.readLog()).not.toContain('hidden-');
+});
+
+test("a log setting that the database has lost comes back, and an admin's own value stays", async () => {
+  const [{ name } = { name: '' }] = await database.server.query<{ name: string }>('SELECT current_database() AS name');
+  await database.server.query(
+    `ALTER DATABASE ${name} RESET log_min_error_statement; ALTER DATABASE ${name} SET log_error_verbosity = verbose`,
+  );
+  await using connections = connect(database.server);
+  await connections.cluster.session(keepStatementsOutOfLog);
+  expect(await database.server.query('SELECT unnest(setconfig) AS setting FROM pg_db_role_setting')).toEqual(
+    expect.arrayContaining([{ setting: 'log_min_error_statement=panic' }, { setting: 'log_error_verbosity=verbose' }]),
+  );
+});
+
+test('an ambiguous Expiration is refused, unless the role or the connection has set DateStyle', async () => {
+  const write = async (date: string, options = ''): Promise<unknown> => {
+    const client = await connectAsTool(options);
+    try {
+      await client.query("INSERT INTO radcheck (username, attribute, value) VALUES ('dora', 'Expiration', $1)", [date]);
+      return (await database.server.query("DELETE FROM subscribers WHERE username = 'dora' RETURNING expires_at"))[0];
+    } finally {
+      await client.end();
+    }
   };
-  await refuse(tool, '$1', ['in-a-parameter']);
-  await database.server.query('ALTER ROLE billing SET log_min_error_statement = panic');
-  const quiet = await connectAsTool(`-c proxpanel.encryption_key=${encryptionKey}`);
-  onTestFinished(() => quiet.end());
-  await refuse(quiet, "'of-a-quiet-login'");
-  // This connection is older than the setting.
-  await refuse(tool, "'in-the-statement'");
-  await expect.poll(() => database.server.readLog()).toContain("'refused', 'in-the-statement'");
-  expect(database.server.readLog()).toContain("':=', 'in-the-statement'");
-  expect(database.server.readLog()).not.toMatch(/in-a-parameter|of-a-quiet-login/);
+  const on = (day: string) => ({ expires_at: new Date(`${day}T00:00Z`) });
+  const cure = "ALTER ROLE billing SET DateStyle = 'ISO, MDY'";
+  for (const date of ['03/04/2031', '3-4-31', '03/04/2031 12:00+03', '03 04 2031'])
+    await expect(write(date), date).rejects.toThrow(cure);
+  for (const date of ['2031-04-03', '03.04.2031', '3 Apr 31', 'April 3 2031', '20310403', '2031/04/03'])
+    expect(await write(date), date).toEqual(on('2031-04-03'));
+  expect(await write('04/04/2031')).toEqual(on('2031-04-04'));
+  expect(await write('04/13/2031')).toEqual(on('2031-04-13'));
+  expect(await write('03/04/2031', '-c DateStyle=DMY')).toEqual(on('2031-04-03'));
+  // The check itself sets DateStyle. That must not count as the program's choice in its next statement.
+  await expect(tool.query("SELECT panel_time_of('2031-04-03'); SELECT panel_time_of('03/04/2031')")).rejects.toThrow(
+    cure,
+  );
+  await database.server.query(cure);
+  expect(await write('03/04/2031')).toEqual(on('2031-03-04'));
 });
 
 test('a login cannot use the functions of these tables without the right to write the tables', async () => {

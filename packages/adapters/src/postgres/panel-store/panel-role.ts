@@ -15,6 +15,7 @@ import type { DatabasePool } from '../connections/pool.ts';
 import type { Session } from '../connections/session.ts';
 import { ensureGroup, ensureRole, joinGroup } from '../server/roles.ts';
 import { restrictPrivateFunctions } from './private-functions.ts';
+import { keepStatementsOutOfLog } from './quiet-log.ts';
 
 /** All tables that the panel's role may use. Add each new table of the panel here. */
 const PANEL_TABLES = [
@@ -95,6 +96,7 @@ export async function prepareDatabase(options: PreparationOptions): Promise<'pre
 
 async function prepareRoles({ connections, nodeFile, radius }: PreparationOptions): Promise<void> {
   await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, restrictPrivateFunctions);
+  await inLockedTransaction(connections.cluster, RADIUS_ROLE_LOCK, keepStatementsOutOfLog);
   // Before the panel gets its login and its rights back, so that it issues no old number meanwhile.
   if (isRestored(nodeFile.get())) await skipAfterRestore(connections.cluster, nodeFile.get().server_id);
   await ensurePanelRole(connections.cluster, nodeFile, connections.givenPanelRole);
