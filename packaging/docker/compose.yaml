@@ -52,6 +52,8 @@ services:
     volumes:
       - panel:/var/lib/proxpanel
       - /etc/proxpanel/hooks.d:/etc/proxpanel-hooks:ro
+      # certbot's --webroot. docker creates it for root.
+      - /var/lib/proxpanel-acme:/var/lib/proxpanel-acme:ro
       # Only links. They tell the panel whether the host's backup timer is enabled.
       - /etc/systemd/system/timers.target.wants:/etc/proxpanel-timers:ro
       - scripts:/var/lib/proxpanel-scripts

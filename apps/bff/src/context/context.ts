@@ -7,6 +7,7 @@ import { withCallerChecks } from '@proxpanel/cluster/peers/check-caller';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { Logger } from 'pino';
 import { createArbiter, type Arbiter } from '@proxpanel/adapters/etcd/arbiter';
+import { readChallenge } from '@proxpanel/adapters/host/https/acme-challenge';
 import { balancerView } from '@proxpanel/cluster/observing/balancer-view';
 import { createClusterMemory, type ClusterContext } from '@proxpanel/cluster/loops/cluster-context';
 import { restoreMainsEnd } from '@proxpanel/cluster/observing/save-mains-end';
@@ -288,6 +289,7 @@ function createRoutes(
     forwardToMain: forwardCall,
     relay: createRelay(writeForwarding),
     webDist: environment.webDist,
+    readChallenge,
     trustedProxies: environment.trustedProxies,
     logHasSpace: createLogSpaceCheck(),
     writes: () => {

@@ -7,6 +7,7 @@ import type { IncomingMessage, RequestListener } from 'node:http';
 import express, { Router, type RequestHandler } from 'express';
 import { Fault } from '@proxpanel/contracts/fault';
 import { createAccessLog, type AccessLogDeps } from './access-log.ts';
+import { serveAcmeChallenges, type ReadChallenge } from './acme-challenges.ts';
 import { limitHsts, redirectPages } from './added-https.ts';
 import type { Register } from './endpoints/call.ts';
 import { createEndpointRegistry, type EndpointRegistry } from './endpoints/endpoint-registry.ts';
@@ -26,6 +27,7 @@ export interface AppDeps extends RegistrarDeps, AccessLogDeps {
   readonly browsers: Pick<Devices, 'knows'>;
   /** Directory of the built single-page app. */
   readonly webDist: string;
+  readonly readChallenge: ReadChallenge;
   /**
    * Addresses and networks of proxies (TRUST_PROXY). The panel believes what they say about the caller: its address, and
    * whether it used https.
@@ -73,6 +75,7 @@ export function createApp(deps: AppDeps): App {
     ]),
   );
   app.use(createUnknownRoute(registry));
+  app.use(serveAcmeChallenges(deps.readChallenge));
   app.use(redirectPages);
   app.use(servePages(deps.webDist));
   app.use(() => {

@@ -31,6 +31,7 @@ import { createSignInQueue } from '@proxpanel/panel/accounts/sign-in-queue';
 import { registerAuthRoutes } from '../../routes/auth-routes.ts';
 import { registerAboutRoutes } from '../../routes/about-routes.ts';
 import { registerSubscriberRoutes } from '../../routes/subscriber-routes.ts';
+import type { ReadChallenge } from '../acme-challenges.ts';
 import { createApp, type App } from '../app.ts';
 import type { ForwardedCall } from '../endpoints/call.ts';
 import { createDevices, type Devices } from '../sessions/device-cookie.ts';
@@ -89,6 +90,7 @@ export interface TestApp {
 
 export interface TestAppOptions {
   readonly webDist?: string;
+  readonly readChallenge?: ReadChallenge;
   readonly logLevel?: 'trace';
   readonly trustedProxies?: string[];
   readonly peerAuth?: PeerAuthPort;
@@ -212,6 +214,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
       return RawReply.json({ from: 'main' });
     },
     webDist: options.webDist ?? '/nonexistent/web/dist',
+    readChallenge: options.readChallenge ?? (() => Promise.resolve(null)),
     trustedProxies: options.trustedProxies ?? [],
     logHasSpace: () => true,
     writes: () => state.writes,

@@ -1,15 +1,14 @@
 /** Finds the hooks, and refuses those that anyone but root could have changed. */
-import { access, constants, lstat, readdir, readlink, realpath, stat } from 'node:fs/promises';
-import { dirname, isAbsolute, join } from 'node:path';
+import { access, constants, readdir, stat } from 'node:fs/promises';
+import { isAbsolute, join } from 'node:path';
 import type { Hook } from '@proxpanel/cluster/ports/hook-ports';
 import { messageOf } from '@proxpanel/contracts/fault';
 import { say, type Sentence } from '@proxpanel/contracts/messages/say';
 import { orNull } from '../state/state-directory.ts';
+import { findUnsafePath } from '../unsafe-path.ts';
 
 const IGNORED =
   /^[.#]|^README|~$|\.(dpkg-\w+|ucf-\w+|bak|old|orig|rej|save(\.\d+)?|swp|tmp|disabled|conf|env|key|pem)$/;
-const WRITABLE_BY_OTHERS = 0o022;
-const STICKY = 0o1000;
 
 export async function findHooks(directory: string): Promise<Hook[]> {
   try {
@@ -45,20 +44,4 @@ export function cannotStart(name: string, error: unknown): Sentence {
 
 function refused(name: string, refusal: Sentence): Hook {
   return { name, version: refusal.sentence, refusal };
-}
-
-/** Checks every step to the file, also behind links. `depth` counts the steps up from it. */
-async function findUnsafePath(path: string, depth = 0): Promise<string | null> {
-  const parent = dirname(path);
-  const above = parent === path ? null : await findUnsafePath(parent, depth + 1);
-  if (above !== null) return above;
-  const found = await lstat(path);
-  if (found.uid !== 0) return path;
-  if (found.isSymbolicLink()) {
-    const target = await readlink(path);
-    return findUnsafePath(isAbsolute(target) ? target : `${await realpath(parent)}/${target}`, depth);
-  }
-  // Nobody can replace root's subdirectory in a sticky directory.
-  const isProtected = depth > 1 && (found.mode & STICKY) !== 0;
-  return (found.mode & WRITABLE_BY_OTHERS) === 0 || isProtected ? null : path;
 }
