@@ -14,7 +14,7 @@ test('the life of the first certificate of a file is read, and what is no certif
   await writeFile(path, `${first}\n${second}\n`);
   const { validFrom, validTo } = new X509Certificate(first);
   const lifeMs = Date.parse(validTo) - Date.parse(validFrom);
-  expect(await certificateLife(path)).toEqual({ endsAt: new Date(validTo).toISOString(), lifeMs });
+  expect(await certificateLife(path)).toEqual({ endsAt: new Date(validTo).toISOString(), lifeMs, isSelfSigned: true });
   await writeFile(path, 'not a certificate');
   expect(await certificateLife(path)).toBeNull();
   expect(await certificateLife(join(directory, 'missing.pem'))).toBeNull();

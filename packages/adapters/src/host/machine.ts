@@ -1,11 +1,13 @@
 /** The machine under this server: its load, and the scripts that it runs. */
+import type { PageCertificate } from '@proxpanel/cluster/ports/https-listener';
 import type { HostPort, LogPort } from '@proxpanel/cluster/ports/ports';
 import { readBackupSchedule } from './backup-schedule.ts';
 import { createClock } from './clock.ts';
+import { isSelfSigned } from './https/parse-certificate.ts';
 import { isRebootPending } from './pending-reboot.ts';
 import { createCpuMeter, diskUsage, memoryPercent } from './machine-metrics.ts';
 import { readScript, runScript, writeScript } from './script-runner.ts';
-import { lifeOf, type CertificateLife } from '@proxpanel/contracts/health/certificate-age';
+import { lifeOf } from '@proxpanel/contracts/health/certificate-age';
 import { Fault } from '@proxpanel/contracts/fault';
 import { runChecked } from './run-program.ts';
 import { X509Certificate } from 'node:crypto';
@@ -42,9 +44,10 @@ export function createHost({ scriptDir, stateDir, scriptRunner = 'bash', agent =
  * does not exist or contains no certificate. This is possible only if somebody changed the file after the start, because the
  * panel does not start with such a file.
  */
-export async function certificateLife(path: string): Promise<CertificateLife | null> {
+export async function certificateLife(path: string): Promise<PageCertificate | null> {
   try {
-    return lifeOf(new X509Certificate(await readFile(path)));
+    const certificate = new X509Certificate(await readFile(path));
+    return { ...lifeOf(certificate), isSelfSigned: isSelfSigned(certificate) };
   } catch {
     // The file cannot be read, or it is not a certificate. In both cases the end date is unknown.
     return null;

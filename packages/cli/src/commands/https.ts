@@ -16,7 +16,7 @@ import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { asAccount, ownerOf, switchToOwnerOf } from '../cli-environment.ts';
 import { clock } from '../clock.ts';
 import { switchArgument } from '../cluster/switch-argument.ts';
-import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
+import { certificateCommand } from '@proxpanel/contracts/messages/host-commands';
 import { describeHttps } from '../https/describe-https.ts';
 import { isStream, readGivenFile } from '../https/read-given-files.ts';
 import { isPanelRunning, readHttps, switchOff, switchOn, type StoredHttps } from '../https/switch-https.ts';
@@ -129,8 +129,7 @@ async function load({ environment, panel }: Host, { cert, key }: HttpsOptions): 
   for (const path of paths) {
     const file = await readGivenFile(path, panel).catch((error: unknown) => {
       if (!(error instanceof Fault) || commandsOfHost(environment).installed_by !== 'docker') throw error;
-      // A pipe is no terminal.
-      const pipe = `cat CERT KEY | ${panelCommand(commandsOfHost(environment), 'https on --cert -').replace(' -it ', ' -i ')}`;
+      const pipe = certificateCommand(commandsOfHost(environment));
       throw new Fault('HOST_FAULT', `${error.message} The container does not see the host's files. Run: ${pipe}`);
     });
     files.push(file);

@@ -11,7 +11,7 @@ import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
 import type { Upload } from '@proxpanel/contracts/panel/uploads';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ParityContext } from './context.ts';
-import { ownHttps } from '../state/own-https.ts';
+import { hasHttps } from '../state/own-https.ts';
 import { fingerprintOf } from '../state/shared-values.ts';
 import { findSwitchoverObstacle } from './switchover-obstacle.ts';
 import { watchTextOrder } from './watch-text-order.ts';
@@ -36,12 +36,12 @@ export async function measureParity(context: ParityContext): Promise<void> {
     environment: context.own.environmentProofs((text) => context.seal.prove(secret, text)),
     certificate_ends_at: certificate?.endsAt ?? null,
     certificate_life_ms: certificate?.lifeMs,
+    is_self_signed: certificate?.isSelfSigned,
     postgres_version: context.database.view().versionText,
     text_order: textOrder,
     has_backup_schedule: backupSchedule !== 'none',
     has_local_backups: backupSchedule === 'local',
-    // An https URL without a certificate of the panel leads through a proxy.
-    has_https: ownHttps(context) !== 'none' || context.own.apiUrl.startsWith('https:'),
+    has_https: hasHttps(context),
     hooks: context.memory.hookNames?.slice(0, MAX_COMPARED_HOOKS),
     switchover_obstacle: membership.settings.hand_over_on_shutdown ? await findSwitchoverObstacle(context) : undefined,
   };

@@ -2,11 +2,14 @@
 import type { CertificateLife } from '@proxpanel/contracts/health/certificate-age';
 import type { Sentence } from '@proxpanel/contracts/messages/say';
 
-export interface HttpsListenerState extends CertificateLife {
+export interface PageCertificate extends CertificateLife {
+  readonly isSelfSigned: boolean;
+}
+
+export interface HttpsListenerState extends PageCertificate {
   readonly port: number;
   /** False: the port cannot be opened, and `problem` says why. */
   readonly isListening: boolean;
-  readonly isSelfSigned: boolean;
   /** Why the port cannot be opened, or why the certificate's files were not loaded. */
   readonly problem: Sentence | null;
 }

@@ -3,7 +3,6 @@
  * `host/`) implement them and never use each other; `context.ts` connects them. Every call has its own time-out. Calls that
  * may take long also take an AbortSignal. Failures are thrown as `Fault`, with a code from a fixed list.
  */
-import type { CertificateLife } from '@proxpanel/contracts/health/certificate-age';
 import type { BackupSchedule } from '@proxpanel/contracts/cluster/backup';
 import type { ClusterEvent, EventListReply, ListEventsQuery } from '@proxpanel/contracts/cluster/events';
 import type { MetricPoint } from '@proxpanel/contracts/cluster/membership';
@@ -14,6 +13,7 @@ import type { DatabaseState, RedisState, Role } from '@proxpanel/contracts/roles
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { Promotion } from '@proxpanel/contracts/cluster/role-change';
 import type { Phrase, Sentence } from '@proxpanel/contracts/messages/say';
+import type { PageCertificate } from './https-listener.ts';
 import type { SteadyMs, WallMs } from './clocks.ts';
 import type { ArbiterPort, GuardPort } from './arbiter-ports.ts';
 import type { ChecklistRows, OutsideViewPort, RouterRow } from './checklist-ports.ts';
@@ -108,7 +108,7 @@ export interface HostPort {
   /** null when this process cannot see the path (a database in another container). */
   diskUsage(path: string): Promise<DiskUsage | null>;
   /** Of the first certificate in this PEM file; null if it cannot be read. */
-  certificateLife(path: string): Promise<CertificateLife | null>;
+  certificateLife(path: string): Promise<PageCertificate | null>;
   /** How `proxpanel-backup` is scheduled on this machine. Never throws. */
   backupSchedule(): Promise<BackupSchedule>;
   /** Whether Debian's updates wait for a reboot. */

@@ -1,14 +1,9 @@
-/** Says whether this server serves its page by https, and how. */
 import type { StateContext } from './context.ts';
 
 /**
- * `self_signed`, `certificate`: the listener of `proxpanel-cluster https on` is open. `variables`: TLS_CERT_PATH. `none`: plain
- * http only, or the listener cannot open its port.
+ * Says whether this server's page has https: by TLS_CERT_PATH, by the open listener of `proxpanel-cluster https on`, or by a
+ * proxy, which an https URL without either must lead through.
  */
-export type HttpsKind = 'none' | 'self_signed' | 'certificate' | 'variables';
-
-export function ownHttps({ own, memory }: Pick<StateContext, 'own' | 'memory'>): HttpsKind {
-  if (own.certificatePath !== null) return 'variables';
-  if (memory.https?.isListening !== true) return 'none';
-  return memory.https.isSelfSigned ? 'self_signed' : 'certificate';
+export function hasHttps({ own, memory }: Pick<StateContext, 'own' | 'memory'>): boolean {
+  return own.certificatePath !== null || memory.https?.isListening === true || own.apiUrl.startsWith('https:');
 }

@@ -105,6 +105,19 @@ test.each<[string, Partial<SetupFacts>, string[]]>([
       'B: docker exec -it proxpanel-api proxpanel-cluster https on --self-signed',
     ],
   ],
+  ['self-signed certificates on both', onBoth({ is_self_signed: true }), []],
+  ['real certificates on both', onBoth({ is_self_signed: false }), []],
+  ['a real certificate, and a proxy', onB({ is_self_signed: false }), []],
+  [
+    'a real certificate on main only',
+    { members: [member(1, { is_self_signed: false }), member(2, { is_self_signed: true })] },
+    ['open https', 'B: proxpanel-cluster https on --cert CERT --key KEY'],
+  ],
+  [
+    'a real certificate on the former main only, in docker',
+    { members: [1, 2].map((id) => member(id, { is_self_signed: id === 1, commands: docker })) },
+    ['open https', 'A: cat CERT KEY | docker exec -i proxpanel-api proxpanel-cluster https on --cert -'],
+  ],
   [
     'neither TLS nor forwarding',
     { settings: { ...settings, tls: 'off', forward_writes: false } },

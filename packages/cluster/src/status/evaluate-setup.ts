@@ -2,7 +2,7 @@
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import type { ParityFacts } from '@proxpanel/contracts/health/parity';
 import { setupNames, type SetupLine, type SetupName } from '@proxpanel/contracts/health/setup-list';
-import { backupCommand, panelCommand, quoted } from '@proxpanel/contracts/messages/host-commands';
+import { backupCommand, certificateCommand, panelCommand, quoted } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RadiusState } from '@proxpanel/contracts/radius/status';
 import { sayMissingHooks } from '@proxpanel/failover/health/missing-hooks';
@@ -16,7 +16,9 @@ import {
 
 /** A member as it last reported. undefined: not known. */
 export interface SetupMember
-  extends HandOverMember, Pick<ParityFacts, 'has_backup_schedule' | 'has_local_backups' | 'has_https' | 'hooks'> {
+  extends
+    HandOverMember,
+    Pick<ParityFacts, 'has_backup_schedule' | 'has_local_backups' | 'has_https' | 'is_self_signed' | 'hooks'> {
   readonly nodeId: number;
   readonly address: string;
   readonly radius: RadiusState;
@@ -183,12 +185,22 @@ function evaluateOffsite({ members }: SetupFacts): Found | null {
   );
 }
 
+/** Once a server has a real certificate, all need one: after a failover, browsers would warn, or refuse because of HSTS. */
 function evaluateHttps({ members }: SetupFacts): Found {
+  const real = members.find((member) => member.has_https === true && member.is_self_signed === false);
+  const inClear = namesOf(members.filter(({ has_https: has }) => has === false));
   return onEachMember(members, {
-    has: ({ has_https: has }) => has,
+    has: (member) => (real !== undefined && member.is_self_signed === true ? false : member.has_https),
     done: say('Every server has https.'),
-    lacking: (servers) => say('Passwords reach the page of {servers} unencrypted.', { servers }),
-    command: ({ commands }) => panelCommand(commands, 'https on --self-signed'),
+    lacking: (servers) =>
+      real === undefined || inClear.length > 0
+        ? say('Passwords reach the page of {servers} unencrypted.', { servers: inClear })
+        : say('"{name}" has a real certificate, but browsers warn of the self-signed one of {servers}.', {
+            name: real.name,
+            servers,
+          }),
+    command: ({ commands, has_https: has }) =>
+      has === true ? certificateCommand(commands) : panelCommand(commands, 'https on --self-signed'),
   });
 }
 

@@ -15,6 +15,7 @@ import { reasonOf } from '../state/change-membership.ts';
 import type { Membership } from '../ports/node-file.ts';
 import { ownReplication } from '../observing/own-replication.ts';
 import { isAttaching } from '../peers/settling.ts';
+import { hasHttps } from '../state/own-https.ts';
 import { lastHeardAtMs, lastSignOfLifeAtMs } from '../state/peer-contact.ts';
 import type { ProbeMemory } from '../state/context.ts';
 import {
@@ -91,6 +92,7 @@ function readNode(context: StatusContext, membership: Membership, row: ClusterNo
     clone: cloneShown(context, membership, row, isSelf),
     remove: removable(context, membership, row),
     commands: isSelf ? context.own.commands : commandsOfMember(probe?.reply?.installation),
+    has_https: isSelf ? hasHttps(context) : probe?.reply?.parity?.has_https,
     ...(isSelf ? ownReplication(context.memory) : toldReplication(context, row.id)),
   };
 }

@@ -56,7 +56,9 @@ function memberOf(context: StatusContext, membership: Membership, node: StatusNo
     hasWitness: node.is_self || reply != null ? (isolation?.witnesses.length ?? 0) > 0 : undefined,
     has_backup_schedule: parity?.has_backup_schedule,
     has_local_backups: parity?.has_local_backups,
-    has_https: parity?.has_https,
+    has_https: node.has_https,
+    // A set-up prints the list right after `https on`, before the next measurement.
+    is_self_signed: (node.is_self ? memory.https?.isSelfSigned : undefined) ?? parity?.is_self_signed,
     hooks: parity?.hooks,
     switchover_obstacle: parity?.switchover_obstacle,
     text_order: parity?.text_order,

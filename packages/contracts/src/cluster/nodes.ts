@@ -68,6 +68,8 @@ export const statusNodeSchema = clusterNodeRowSchema.extend({
   remove: availabilitySchema,
   /** What an admin can run on this node. Missing: it has not said that. */
   commands: hostCommandsSchema.optional(),
+  /** Whether its page has https, as it said last. Missing: it has not said that. */
+  has_https: z.boolean().optional(),
   ...ownReplicationSchema.shape,
   /** Of a silent member: what it said last. */
   damage: damageSchema.optional(),

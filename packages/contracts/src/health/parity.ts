@@ -29,6 +29,8 @@ export const parityFactsSchema = z.object({
   certificate_ends_at: timestampSchema.nullable(),
   /** From that certificate's start to its end. Missing: none, or an older panel. */
   certificate_life_ms: z.number().optional(),
+  /** Missing: it has no certificate, or is an older panel. */
+  is_self_signed: z.boolean().optional(),
   postgres_version: z.string().max(50).nullable(),
   text_order: textOrderSchema,
   /** Missing, like the next two: an older panel, or not measured yet. */

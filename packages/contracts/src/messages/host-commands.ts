@@ -68,6 +68,13 @@ export function panelCommand({ in_panel: inPanel }: Pick<HostCommands, 'in_panel
   return `${inPanel}proxpanel-cluster ${words}`;
 }
 
+/** Returns the command that loads a certificate. A container does not see the host's files, and a pipe is no terminal. */
+export function certificateCommand(commands: Pick<HostCommands, 'in_panel' | 'installed_by'>): string {
+  return commands.installed_by === 'docker'
+    ? `cat CERT KEY | ${panelCommand(commands, 'https on --cert -').replace(' -it ', ' -i ')}`
+    : panelCommand(commands, 'https on --cert CERT --key KEY');
+}
+
 /** With docker, `proxpanel-backup` runs on the host, in the unpacked directory. */
 export function backupCommand(
   { installed_by: installedBy }: Pick<HostCommands, 'installed_by'>,
