@@ -11,6 +11,8 @@ if [[ -t 0 && " $* " =~ \ --(join|arbiter)\  ]]; then
 fi
 
 ENV_FILE=/etc/proxpanel/panel.env
+# What a set-up that has not ended must still do about https: "on", "join" (only as a secondary), or "nothing".
+FIRST_HTTPS_FILE=/etc/proxpanel/first-setup-https
 NO_RADIUS_FILE=/etc/proxpanel/no-radius
 # "on" or "off": what a first set-up has still to do about TLS. It outlasts an interruption.
 FIRST_TLS_FILE=/etc/proxpanel/first-setup-tls
@@ -31,6 +33,7 @@ ADDRESS is the address at which the other server reaches this one. Repeat the fi
   --dry-run        says what it would change, and changes nothing
   --replace-data   joins although this server has subscribers of its own
   --key-is-lost    goes on although the passwords in the database cannot be decrypted
+  --no-https       a first set-up, a restore or a join does not turn on https; for servers behind a proxy
   --no-radius      does not set up FreeRADIUS, now or when the command is repeated
   --radius         undoes --no-radius
   --no-tls         the first set-up does not switch on TLS between the servers
@@ -51,6 +54,7 @@ change() {
 }
 
 parse_arguments() {
+  NO_HTTPS=no
   ADDRESS='' MAIN='' DRY_RUN=no UNDO=no REPLACE_DATA=no KEY_IS_LOST=no RADIUS='' ARBITER=no NO_TLS=no
   while (($# > 0)); do
     case $1 in
@@ -64,6 +68,7 @@ parse_arguments() {
       --undo) UNDO=yes ;;
       --replace-data) REPLACE_DATA=yes ;;
       --key-is-lost) KEY_IS_LOST=yes ;;
+      --no-https) NO_HTTPS=yes ;;
       --no-radius) RADIUS=no ;;
       --radius) RADIUS=yes ;;
       --no-tls) NO_TLS=yes ;;
@@ -79,7 +84,7 @@ parse_arguments() {
   require_account
   [[ $NO_TLS == no || $MAIN$ARBITER$UNDO == nono ]] || fail "--no-tls is only for main's first set-up. The other servers follow main."
   if [[ $ARBITER == yes ]]; then
-    [[ -z $MAIN$RADIUS && $UNDO == no ]] || fail '--arbiter is a step of its own; see --help.'
+    [[ -z $MAIN$RADIUS && $UNDO$NO_HTTPS == nono ]] || fail '--arbiter is a step of its own; see --help.'
     return
   fi
   if [[ $UNDO == yes ]]; then return; fi
@@ -299,11 +304,9 @@ start_panel() {
 }
 
 restart_panel() {
-  local password=''
-  if [[ -e $FIRST_START ]]; then
-    # An earlier set-up has ended before it showed this password.
-    password=$(known ADMIN_PASSWORD "$FIRST_START")
-  elif ! has_users; then
+  local password
+  # If the file exists, an earlier set-up has ended before it showed this password.
+  if [[ ! -e $FIRST_START ]] && ! has_users; then
     password=$(random 8)
     printf 'ADMIN_PASSWORD=%s\n' "$password" >"$FIRST_START.new"
     mv "$FIRST_START.new" "$FIRST_START"
@@ -316,13 +319,93 @@ restart_panel() {
     sleep 1
   done
   ((second < 60)) || fail "The panel did not start within 60 s: $SHOW_LOG says why."
+}
+
+show_password() {
+  local password
+  if [[ $DRY_RUN == yes ]]; then return; fi
+  password=$(known ADMIN_PASSWORD "$FIRST_START")
   # After a join, main's accounts are valid here.
   if [[ -n $password && -z $MAIN ]]; then
-    say "Sign in at http://$ADDRESS/ as admin with the password $password (it is not shown again)."
+    read_https
+    say "Sign in at ${HTTPS_URL:-http://$(as_url_host "$ADDRESS")/} as admin with the password $password (it is not shown again)."
   fi
   # Last, so that a repetition can show the password if nobody has seen it.
   rm -f "$FIRST_START"
 }
+
+# Sets HTTPS_TEXT, HTTPS_URL and HTTPS_PORT. They are empty unless the listener of `https on` is open.
+read_https() {
+  local pattern='^https is on: ([^ ]+) \(port ([0-9]+) '
+  HTTPS_TEXT='' HTTPS_URL='' HTTPS_PORT=''
+  if [[ $(proxpanel-cluster https 2>/dev/null) =~ $pattern.* ]]; then
+    HTTPS_TEXT=${BASH_REMATCH[0]} HTTPS_URL=${BASH_REMATCH[1]} HTTPS_PORT=${BASH_REMATCH[2]}
+  fi
+}
+
+remember_https() { # on, join or nothing
+  FIRST_HTTPS=$1
+  if [[ $DRY_RUN == yes ]]; then return; fi
+  echo "$1" >"$FIRST_HTTPS_FILE.new"
+  mv "$FIRST_HTTPS_FILE.new" "$FIRST_HTTPS_FILE"
+}
+
+forget_https() { if [[ $DRY_RUN == no ]]; then rm -f "$FIRST_HTTPS_FILE"; fi; }
+
+# Sets FIRST_HTTPS. Call this before the panel has its variables. A server in use stays as it is: browsers would be redirected to a
+# port that its firewall may block. That also holds after a join of such a server has failed.
+choose_https() {
+  FIRST_HTTPS=$(cat "$FIRST_HTTPS_FILE" 2>/dev/null) || true
+  if [[ -z $FIRST_HTTPS ]]; then
+    if [[ ! -e $ENV_FILE ]] || is_restored; then
+      FIRST_HTTPS=on
+    elif [[ -n $MAIN && $(role) == standalone ]]; then
+      FIRST_HTTPS='join'
+    else
+      if [[ $NO_HTTPS == yes ]]; then say '--no-https counts only in a first set-up, a restore or a join.'; fi
+      return
+    fi
+  fi
+  if [[ $NO_HTTPS == yes ]]; then remember_https nothing; else remember_https "$FIRST_HTTPS"; fi
+}
+
+# A new secondary learns this with its first call to main. An older main never says it.
+main_has_https() {
+  local answer deadline=$((SECONDS + 30))
+  while ((SECONDS < deadline)); do
+    answer=$(ask_status 'nodes.find((node) => node.is_main).has_https')
+    if [[ $answer == true || $answer == false ]]; then break; fi
+    sleep 1
+  done
+  [[ $answer == true ]]
+}
+
+wants_https() {
+  # The admin's own certificate stays.
+  if [[ -n $(known TLS_CERT_PATH) ]] || as_panel test -e /var/lib/proxpanel/https.json; then return 1; fi
+  if [[ -z $MAIN && $(role) != secondary ]]; then
+    # A server that is main already has been set up on its page meanwhile, and may be in use.
+    [[ $FIRST_HTTPS == on && $(role) != main ]]
+  elif [[ $DRY_RUN == yes ]]; then
+    say 'https, if main has it'
+    return 1
+  else
+    main_has_https
+  fi
+}
+
+# The cluster works without https, so the set-up goes on if the port is taken. show_https prints the result.
+apply_https() {
+  if [[ $FIRST_HTTPS != on && $FIRST_HTTPS != join ]]; then return; fi
+  if wants_https; then
+    change 'https with a self-signed certificate' turn_on_https ||
+      say "https stays OFF. Correct the cause above, or add --port, and run: ${SETUP%setup}cluster https on --self-signed"
+  fi
+  # The file stays until the end. Without it, the repeated set-up of a restored server would decide anew.
+  remember_https nothing
+}
+
+turn_on_https() { proxpanel-cluster https on --self-signed >/dev/null; }
 
 become_main() {
   local output
@@ -378,13 +461,15 @@ apply_tls() {
   forget_tls
 }
 
+is_restored() {
+  local read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).ended_membership?.sentence'
+  [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) == 'This server was restored'* ]]
+}
+
 # Call this before the server becomes main, which ends node.json's record of the restore.
 notice_restore() {
-  local read_it='JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json")).ended_membership?.sentence'
   if [[ $DRY_RUN == yes ]]; then return; fi
-  if [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) == 'This server was restored'* ]]; then
-    touch "$RESTORED_FILE"
-  fi
+  if is_restored; then touch "$RESTORED_FILE"; fi
   if [[ -e $RESTORED_FILE ]]; then FIRST_TLS=on; fi
 }
 
@@ -449,8 +534,16 @@ show_ports() {
   if [[ $DRY_RUN == yes ]]; then return; fi
   page=$(known PORT)
   if has_radius_port; then radius='; UDP 1812 and 1813 (RADIUS)'; fi
-  say "Open ports: TCP ${page:-80} (the page), $PORT (PostgreSQL) and 6379 (Redis)$radius."
+  read_https
+  say "Open ports: TCP ${page:-80}${HTTPS_PORT:+ and $HTTPS_PORT} (the page), $PORT (PostgreSQL) and 6379 (Redis)$radius."
   say 'The set-up changes no firewall. Let only the other server reach PostgreSQL and Redis: see docs/security.md#ports.'
+}
+
+# Call this after show_ports, which reads the state.
+show_https() {
+  if [[ $DRY_RUN == yes || -z $HTTPS_TEXT ]]; then return; fi
+  say "$HTTPS_TEXT"
+  say "Browsers are redirected there. If they cannot reach it, or a proxy provides https, run: ${SETUP%setup}cluster https off"
 }
 
 # The last steps of a set-up in any role.
@@ -458,6 +551,8 @@ conclude() {
   start_backups
   show_list
   show_ports
+  show_https
+  forget_https
 }
 
 remember_radius_choice() {
@@ -484,9 +579,10 @@ find_postgres
 CONTROL=$(known POSTGRES_CONTROL)
 # After an upgrade, PostgreSQL has another version. If an admin has chosen another way to stop and start it, that way stays.
 if [[ -z $CONTROL || $CONTROL == pg_ctlcluster:* ]]; then CONTROL=pg_ctlcluster:$VERSION/$CLUSTER; fi
-if [[ $UNDO == yes ]]; then undo; forget_tls; exit; fi
+if [[ $UNDO == yes ]]; then undo; forget_tls; forget_https; exit; fi
 if [[ -n $MAIN ]]; then protect_data; fi
 protect_address
+choose_https
 remember_radius_choice
 recall_tls
 configure_postgres
@@ -503,7 +599,12 @@ if [[ $DRY_RUN == no ]] && panel_runs; then correct_address; fi
 write_variables
 start_panel
 correct_address
-if [[ -n $MAIN ]]; then change "Copy the database of $MAIN and follow it" join_main; fi
+if [[ -z $MAIN ]]; then apply_https; fi
+show_password
+if [[ -n $MAIN ]]; then
+  change "Copy the database of $MAIN and follow it" join_main
+  apply_https
+fi
 set_up_radius
 if [[ -n $MAIN ]]; then conclude && exit; fi
 notice_restore

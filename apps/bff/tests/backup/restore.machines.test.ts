@@ -104,6 +104,7 @@ test('a restore that is killed twice skips once, and ends with what to check', a
   said = await bash(restored, `systemctl restart proxpanel; proxpanel-setup ${address}`);
   report(said.replace(/\w{64}-\w{64}/, 'TOKEN'));
 
+  expect(said).toContain(`https is on: https://${address}/`);
   expect(said).toContain('The next invoice is INV-1000002.');
   expect(said).toContain(`The witnesses are ${network.gatewayAddress}`);
   expect(said.split('\n').slice(-5).join('\n')).toMatch(/as old as the backup.*--join .*\w{64}-\w{64}$/s);

@@ -114,6 +114,7 @@ test('two commands on each server end with "streaming"; no secret is in a log or
   const line = lastLineOf(said);
   const joined = await follow(secondary, commands.installSecondary, `${line}\n`);
   expect(joined).toContain('This server follows main: streaming.');
+  for (const output of [said, joined]) expect(output).toMatch(/TCP 80 and 443 [^]*https is on: /);
   expect(await sql(main, 'SELECT ssl FROM pg_stat_replication JOIN pg_stat_ssl USING (pid)')).toBe('t');
   expect(await inPanel(main, 'proxpanel-cluster', 'tls')).toContain('is on.');
   await sql(main, 'CREATE TABLE written AS SELECT 7 AS row');

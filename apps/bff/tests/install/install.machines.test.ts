@@ -81,7 +81,7 @@ test('two commands on each server end with "streaming"; the line for the other s
   const joined = await follow(secondary, commands.installSecondary, `${lastLineOf(said)}\n`);
   expect(joined).toContain('This server follows main: streaming.');
   // These machines cannot fetch FreeRADIUS.
-  const ports = 'Open ports: TCP 80 (the page), 5432 (PostgreSQL) and 6379 (Redis).';
+  const ports = 'Open ports: TCP 80 and 443 (the page), 5432 (PostgreSQL) and 6379 (Redis).';
   for (const output of [said, joined]) expect(output).toContain(ports);
   expect(await main.check(['proxpanel-cluster', 'tls'])).toContain('is on.');
   await sql(main, 'CREATE TABLE written AS SELECT 7 AS row');

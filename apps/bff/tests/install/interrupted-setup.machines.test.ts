@@ -22,7 +22,7 @@ const KILLER = String.raw`
 die_once() { # function, command
   case $1 in sql | say | as_* | has_* | can_* | needs_* | count_* | role) return 0 ;; esac
   case $2 in
-    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]* | "change 'TLS"*) ;;
+    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]* | "change 'TLS"* | "change 'https"*) ;;
     *) return 0 ;;
   esac
   local place="$1: ${'$'}{2%%$'\n'*}"
@@ -103,6 +103,7 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
   await new PanelClient(`http://${main.host.managementAddress}`, password).signIn();
   expect(await bash(main, 'ps -o args= -C freeradius')).toContain('-d /etc/freeradius/proxpanel');
   expect(await bash(main, 'proxpanel-cluster tls')).toBe('TLS between the servers is on.');
+  expect(said).toContain(`Sign in at https://${main.host.address}/ `);
   line = lastLineOf(said);
 });
 
@@ -114,11 +115,12 @@ test('a repeated set-up leaves TLS as it is', async () => {
   await bash(main, 'proxpanel-cluster tls on');
 });
 
-test('an interrupted --no-tls lasts; a PostgreSQL that cannot offer TLS does not stop the set-up', async () => {
+test('an interrupted --no-tls and --no-https last; a PostgreSQL that cannot offer TLS does not stop the set-up', async () => {
   const setUp = `proxpanel-setup ${plain.host.address} --no-radius`;
-  const interrupted = `setsid ${setUp} --no-tls & until test -e /etc/proxpanel/panel.env; do sleep 0.1; done; kill -KILL -- -$!`;
+  const interrupted = `setsid ${setUp} --no-tls --no-https & until test -e /etc/proxpanel/panel.env; do sleep 0.1; done; kill -KILL -- -$!`;
   await bash(plain, `${interrupted}; ${setUp}`);
   expect(await bash(plain, 'proxpanel-cluster tls')).toContain('is off');
+  expect(await bash(plain, 'proxpanel-cluster https')).toContain('is off');
 
   await bash(broken, "pg_conftool 17 main set ssl off; pg_conftool 17 main set ssl_ciphers 'none-of-them'");
   const said = await bash(broken, `proxpanel-setup ${broken.host.address} --no-radius 2>&1`);
@@ -142,6 +144,7 @@ test('the second server joins, and follows main', async () => {
   const { said } = await setUpInPieces(secondary, `${secondary.host.address} --join ${main.host.address}`, `${line}\n`);
   expect(said).toContain('This server follows main: streaming.');
   expect(said).toContain('RADIUS is NOT ready');
+  expect(await bash(secondary, 'proxpanel-cluster https')).toContain('https is on');
 });
 
 test('a server outside a cluster gets its old settings back', async () => {

@@ -1,10 +1,11 @@
-/** Runs the real `proxpanel-setup` on a test server. Only its paths, and what it asks of systemd or docker, are replaced. */
+/** Runs the real `proxpanel-setup` on a test server. Only its paths, port 443, and what it asks of systemd or docker, are replaced. */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { formatEnvFile, parseEnvFile } from '@proxpanel/cli/env-file';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { run, type CommandResult } from '@proxpanel/testbed/command';
+import { reservePort, type Reservation } from '@proxpanel/testbed/free-port';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -13,6 +14,7 @@ import { readStatus } from '../support/panel-status.ts';
 let testbed: Testbed;
 let server: TestServer;
 let key: string;
+let httpsPort: Reservation<number>;
 
 const at = (name: string): string => join(server.directory, 'package', name);
 const storedKey = async () => parseEnvFile(await readFile(at('panel.env'), 'utf8'))['PANEL_ENCRYPTION_KEY'];
@@ -20,6 +22,7 @@ const storedKey = async () => parseEnvFile(await readFile(at('panel.env'), 'utf8
 async function relocate(script: string, name: string): Promise<void> {
   const text = (await readFile(join(import.meta.dirname, '../../../../packaging', script), 'utf8'))
     .replaceAll('/tmp/first-start.env', at('first-start.env'))
+    .replaceAll('--self-signed >', `--self-signed --port ${String(httpsPort.value)} >`)
     .replaceAll('/usr/lib/proxpanel/bin/node', process.execPath)
     .replaceAll('/usr/lib/proxpanel/apps/bff/dist', dirname(builtBffPath))
     .replaceAll(/\/(usr\/lib|etc)\/proxpanel/g, at(''))
@@ -33,6 +36,7 @@ beforeAll(async () => {
   key = server.bff.environment['PANEL_ENCRYPTION_KEY'] ?? '';
   const panel = await server.panel().signIn();
   await panel.expectOk(panel.post('/api/subscribers', { username: 'rania', password: 'of-rania' }));
+  httpsPort = await reservePort();
   await mkdir(at(''));
   await relocate('debian/proxpanel-setup.sh', 'setup');
   await relocate('debian/env-file.sh', 'env-file');
@@ -50,7 +54,10 @@ beforeAll(async () => {
   await writeFile(at('setup-here'), host.join('\n'));
 }, 300_000);
 
-afterAll(() => testbed.dispose());
+afterAll(async () => {
+  await testbed.dispose();
+  await httpsPort.release();
+});
 
 /** Runs the set-up with a settings file that has this line instead of the server's key. */
 async function setUpWith(line: string, ...options: string[]): Promise<CommandResult> {
@@ -65,6 +72,19 @@ test('set-up makes no new key for a database with secrets, and refuses a wrong o
   expect(await storedKey()).toBeUndefined();
   const wrong = await setUpWith(`PANEL_ENCRYPTION_KEY=${'1'.repeat(64)}`);
   expect([wrong.exitCode, wrong.stderr]).toEqual([1, expect.stringContaining('opens 0 of 1')]);
+});
+
+test('an interrupted first set-up turns on https, and prints how to reach it', async () => {
+  await writeFile(at('first-setup-https'), 'on\n');
+  await writeFile(at('first-start.env'), 'ADMIN_PASSWORD=c0ffee\n');
+  const { stdout, stderr } = await setUpWith(`PANEL_ENCRYPTION_KEY=${key}`);
+  const { hostname, port } = new URL(server.url);
+  const added = String(httpsPort.value);
+  expect(stdout, stderr).toContain(`Sign in at https://${hostname}:${added}/ as admin with the password c0ffee `);
+  expect(stdout).toContain(`Open ports: TCP ${port} and ${added} (the page)`);
+  expect(stdout).toMatch(/done +https[^]*fingerprint: [\dA-F:]{95}\n[^]*cluster https off\n[^]*\w{64}-\w{64}$/);
+  // The later set-ups must leave it off.
+  expect(await run([at('cli'), '--env-file', at('panel.env'), 'https', 'off'])).toMatchObject({ exitCode: 0 });
 });
 
 test('set-up keeps an exported key, and gives it to the other server', async () => {

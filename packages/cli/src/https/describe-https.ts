@@ -7,7 +7,9 @@ import type { StoredHttps } from './switch-https.ts';
 export function describeHttps({ setting, state }: StoredHttps, address: string, runs: boolean): string[] {
   const certificate = new X509Certificate(state.pem);
   const names = namesOf(certificate);
-  const host = names.includes(address) ? address : (names.find((name) => !name.startsWith('*')) ?? address);
+  // A generated certificate may name an address that this server no longer has.
+  const usesAddress = setting.source === 'generated' || names.includes(address);
+  const host = usesAddress ? address : (names.find((name) => !name.startsWith('*')) ?? address);
   const url = `https://${host.includes(':') ? `[${host}]` : host}${setting.port === 443 ? '' : `:${String(setting.port)}`}/`;
   const until = `valid until ${certificate.validToDate.toISOString().slice(0, 10)}`;
   const lines = [
