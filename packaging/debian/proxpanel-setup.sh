@@ -14,8 +14,8 @@ ENV_FILE=/etc/proxpanel/panel.env
 # What a set-up that has not ended must still do about https: "on", "join" (only as a secondary), or "nothing".
 FIRST_HTTPS_FILE=/etc/proxpanel/first-setup-https
 NO_RADIUS_FILE=/etc/proxpanel/no-radius
-# "on" or "off": what a first set-up has still to do about TLS. It outlasts an interruption.
-FIRST_TLS_FILE=/etc/proxpanel/first-setup-tls
+# Exists from --no-tls until this server is in a cluster. It outlasts an interruption.
+NO_TLS_FILE=/etc/proxpanel/first-setup-no-tls
 # Exists until the set-up of a restored server has said what to check. It outlasts an interruption too.
 RESTORED_FILE=/etc/proxpanel/first-setup-restored
 # What depends on the kind of the installation: packaging/debian/setup-on-debian.sh or packaging/docker/setup-in-container.sh.
@@ -36,7 +36,7 @@ ADDRESS is the address at which the other server reaches this one. Repeat the fi
   --no-https       a first set-up, a restore or a join does not turn on https; for servers behind a proxy
   --no-radius      does not set up FreeRADIUS, now or when the command is repeated
   --radius         undoes --no-radius
-  --no-tls         the first set-up does not switch on TLS between the servers
+  --no-tls         the new cluster does not use TLS between the servers
 USAGE
 }
 
@@ -408,57 +408,21 @@ apply_https() {
 turn_on_https() { proxpanel-cluster https on --self-signed >/dev/null; }
 
 become_main() {
-  local output
-  output=$(proxpanel-cluster setup-main) || exit 1
+  local output options=()
+  if [[ -e $NO_TLS_FILE ]]; then options=(--no-tls); fi
+  output=$(proxpanel-cluster setup-main "${options[@]}") || exit 1
   grep -v '^Secret: ' <<<"$output" || true
 }
 
-remember_tls() { # on or off
-  FIRST_TLS=$1
-  if [[ $DRY_RUN == yes ]]; then return; fi
-  echo "$1" >"$FIRST_TLS_FILE.new"
-  mv "$FIRST_TLS_FILE.new" "$FIRST_TLS_FILE"
-}
+remember_tls_choice() { if [[ $DRY_RUN,$NO_TLS == no,yes ]]; then touch "$NO_TLS_FILE"; fi; }
 
-forget_tls() {
-  FIRST_TLS=''
-  if [[ $DRY_RUN == no ]]; then rm -f "$FIRST_TLS_FILE"; fi
-}
+forget_tls_choice() { if [[ $DRY_RUN == no ]]; then rm -f "$NO_TLS_FILE"; fi; }
 
-# Since an interrupted set-up, this server may have been restored, or have got a second server by its page.
-has_past() {
-  local read_it='const file = JSON.parse(fs.readFileSync("/var/lib/proxpanel/node.json"));
-    file.ended_membership != null || file.membership?.peers.length > 1'
-  [[ $(as_panel /usr/lib/proxpanel/bin/node -p "$read_it" 2>/dev/null) == true ]]
-}
-
-# Sets FIRST_TLS. Empty: TLS stays as it is.
-recall_tls() {
-  FIRST_TLS=$(cat "$FIRST_TLS_FILE" 2>/dev/null) || true
-  if [[ -n $FIRST_TLS ]] && has_past; then forget_tls; fi
-  if [[ $NO_TLS == no ]]; then return; fi
-  if [[ -n $FIRST_TLS || ! -e $ENV_FILE ]]; then
-    remember_tls off
-  else
-    say "--no-tls counts only in the first set-up. To switch TLS off: ${SETUP%setup}cluster tls off"
+stay_member() { # main or "a secondary"
+  say "This server is $1 already."
+  if [[ $NO_TLS == yes && $(ask_status 'cluster?.settings.tls') != off ]]; then
+    say "--no-tls counts only for a new cluster. To switch TLS off, run this on main: ${SETUP%setup}cluster tls off"
   fi
-}
-
-# Call this when PostgreSQL runs, and before the panel has its variables. A join may fail, and the server then become main.
-choose_tls() {
-  if [[ -e $ENV_FILE || $FIRST_TLS == off ]]; then return; fi
-  if has_users || [[ $(count_own_subscribers) =~ ^[1-9] ]]; then forget_tls; else remember_tls on; fi
-}
-
-# Comes before the join token is shown, so that the first clone is encrypted. The cluster works without TLS.
-apply_tls() {
-  if [[ $FIRST_TLS == on ]]; then
-    change 'TLS between the servers' proxpanel-cluster tls on ||
-      say "TLS between the servers stays OFF. Correct the cause above, and run: ${SETUP%setup}cluster tls on"
-  elif [[ $FIRST_TLS == off && $(ask_status 'cluster?.settings.tls') == on ]]; then
-    change 'No TLS between the servers' proxpanel-cluster tls off
-  fi
-  forget_tls
 }
 
 is_restored() {
@@ -470,7 +434,6 @@ is_restored() {
 notice_restore() {
   if [[ $DRY_RUN == yes ]]; then return; fi
   if is_restored; then touch "$RESTORED_FILE"; fi
-  if [[ -e $RESTORED_FILE ]]; then FIRST_TLS=on; fi
 }
 
 show_restore_notes() {
@@ -492,7 +455,7 @@ join_main() {
     restore_key
     exit 1
   fi
-  forget_tls
+  forget_tls_choice
   # The old database stays beside the new one, and nobody can read its passwords without its key.
   for own in "$ENV_FILE".joining-*; do
     if [[ -e $own ]]; then mv --backup=numbered "$own" "$ENV_FILE.before-join"; fi
@@ -579,16 +542,15 @@ find_postgres
 CONTROL=$(known POSTGRES_CONTROL)
 # After an upgrade, PostgreSQL has another version. If an admin has chosen another way to stop and start it, that way stays.
 if [[ -z $CONTROL || $CONTROL == pg_ctlcluster:* ]]; then CONTROL=pg_ctlcluster:$VERSION/$CLUSTER; fi
-if [[ $UNDO == yes ]]; then undo; forget_tls; forget_https; exit; fi
+if [[ $UNDO == yes ]]; then undo; forget_tls_choice; forget_https; exit; fi
 if [[ -n $MAIN ]]; then protect_data; fi
 protect_address
 choose_https
 remember_radius_choice
-recall_tls
+remember_tls_choice
 configure_postgres
 if [[ ! -e $ENV_FILE ]]; then enable_checksums; fi
 make_login
-choose_tls
 configure_redis
 if [[ -z $MAIN ]]; then
   restore_key
@@ -609,11 +571,11 @@ set_up_radius
 if [[ -n $MAIN ]]; then conclude && exit; fi
 notice_restore
 case $(role) in
-  main) say 'This server is main already.' ;;
-  secondary) say 'This server is a secondary already.' && conclude && exit ;;
+  main) stay_member main ;;
+  secondary) stay_member 'a secondary' && forget_tls_choice && conclude && exit ;;
   *) change 'A new cluster with this server as main' become_main ;;
 esac
-apply_tls
+forget_tls_choice
 # Scripts take the join token from the last line.
 conclude
 show_restore_notes

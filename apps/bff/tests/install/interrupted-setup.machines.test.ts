@@ -22,7 +22,7 @@ const KILLER = String.raw`
 die_once() { # function, command
   case $1 in sql | say | as_* | has_* | can_* | needs_* | count_* | role) return 0 ;; esac
   case $2 in
-    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]* | "change 'TLS"* | "change 'https"*) ;;
+    as_* | sql* | mv* | rm* | 'say "Sign in'* | 'systemctl '[der]* | 'proxpanel-cluster '[jrs]* | "change 'https"*) ;;
     *) return 0 ;;
   esac
   local place="$1: ${'$'}{2%%$'\n'*}"
@@ -108,7 +108,7 @@ test('main: PostgreSQL, Redis and the panel run with their settings, and the pas
 });
 
 test('a repeated set-up leaves TLS as it is', async () => {
-  expect(await bash(main, `proxpanel-setup ${main.host.address} --no-tls`)).toContain('only in the first set-up');
+  expect(await bash(main, `proxpanel-setup ${main.host.address} --no-tls`)).toContain('only for a new cluster');
   expect(await bash(main, 'proxpanel-cluster tls')).toContain('is on.');
   await bash(main, `proxpanel-cluster tls off; proxpanel-setup ${main.host.address}`);
   expect(await bash(main, 'proxpanel-cluster tls')).toContain('is off');
