@@ -34,7 +34,7 @@ if [ -e /etc/systemd/system/proxpanel-backup.timer ]; then
 fi
 rm -f /var/lib/proxpanel/backup-schedule
 deb-systemd-helper purge proxpanel-agent.socket proxpanel.service >/dev/null || true
-rm -rf /var/lib/proxpanel-scripts /var/cache/proxpanel /var/cache/proxpanel-clear-dump /run/proxpanel-https
+rm -rf /var/lib/proxpanel-scripts /var/lib/proxpanel-acme /var/cache/proxpanel /var/cache/proxpanel-clear-dump /run/proxpanel-https
 answer=false
 if [ -e /usr/share/debconf/confmodule ]; then
   # Ask each time. Without a terminal, the answer is no.

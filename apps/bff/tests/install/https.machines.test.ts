@@ -90,7 +90,7 @@ test('a repeated set-up or join leaves https off', async () => {
 test('a join goes on if the port is taken', async () => {
   await leave();
   await bash(secondary, `systemd-run --unit=other /usr/lib/proxpanel/bin/node -e 'net.createServer().listen(443)'`);
-  await waitFor(() => bash(secondary, ': </dev/tcp/127.0.0.1/443'), { describe: 'the other program' });
+  await waitFor(() => bash(secondary, ': </dev/tcp/127.0.0.1/443 && echo open'), { describe: 'the other program' });
   expect(await joinMain()).toMatch(/Another program uses port 443[^]*https stays OFF[^]*TCP 80 \(the page\)/);
   await bash(secondary, 'systemctl stop other');
 });
