@@ -64,7 +64,7 @@ test('a server sees what the other one lacks, and a declined line holds on both'
   await writeFile(join(main.stateDirectory, 'backup-schedule'), 'own\n');
   await expect
     .poll(() => listOn(secondary), { timeout: 30_000 })
-    .toMatch(/open +backups +None .* "DC2 Standby" is main/);
+    .toMatch(/open +backups +None are made on "DC2 Standby"/);
   expect(await listOn(secondary, 'decline', 'Backups')).toMatch(/declined +backups/);
   expect(await listOn(main)).toMatch(/declined +backups[^]*open +https[^]*→ on DC2 Standby: .* https on/);
   expect((await cli(main, 'setup-list', 'decline', 'bakups')).stderr).toContain('Name one or more of these lines');

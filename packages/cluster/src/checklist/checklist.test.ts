@@ -273,7 +273,7 @@ test.each([
 });
 
 test.each([
-  [true, 'proxpanel-backup run DIRECTORY'],
+  [true, 'proxpanel-backup run'],
   [false, 'proxpanel-cluster backup-done --tool pg_dump'],
   [undefined, 'proxpanel-cluster backup-done --tool pg_dump'],
 ])(

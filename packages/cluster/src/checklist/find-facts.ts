@@ -53,7 +53,7 @@ export async function findFacts(
     backup: backup !== null && Date.parse(backup.at) >= Date.parse(list.takeover.writing_at) ? backup : null,
     isBackupScheduled,
     backupCommand: isBackupScheduled
-      ? backupCommand(context.own.commands, context.memory.parity?.has_local_backups ? 'run' : 'run DIRECTORY')
+      ? backupCommand(context.own.commands, 'run')
       : panelCommand(context.own.commands, 'backup-done --tool pg_dump'),
     // Main wrote the checklist to its database at `opened_at`. This proves that the database took writes at that time.
     writes: { allowed, sentence, said, tookWriteAt: withoutMs(list.opened_at) },
