@@ -42,7 +42,8 @@ beforeAll(async () => {
   await relocate('debian/env-file.sh', 'env-file');
   await relocate('debian/proxpanel-cluster.sh', 'cli');
   await relocate('docker/with-settings.sh', 'with-settings');
-  const done = 'require_account configure_postgres make_login configure_redis has_users can_sign_in panel_runs';
+  const done =
+    'require_account configure_postgres make_login configure_redis has_users can_sign_in panel_runs start_backups';
   const host = [
     `FIRST_START=${at('first-start.env')} SETUP=proxpanel-setup`,
     ...done.split(' ').map((name) => `${name}() { :; }`),
