@@ -15,10 +15,10 @@ const statusOf = ({ self = {}, main = {}, ...rest }) => ({
   join: null,
   ...rest,
 });
-const nobody = (why: string, mayPass: boolean) => ({
+const nobody = (why: string, waitMs: number) => ({
   as: 'nobody',
   why: expect.stringContaining(why) as unknown,
-  mayPass,
+  waitMs,
 });
 
 test.each([
@@ -26,16 +26,16 @@ test.each([
   ['one that is a little behind', { self: { replication_lag_seconds: 30 } }, { as: 'secondary', nodeId: 2 }],
   ['beside a removed member', { main: { status: 'removed', version: '2.2.0' } }, { as: 'secondary', nodeId: 2 }],
   ['main, also in an update', { database: { state: 'writable' }, main: { version: '2.2.0' } }, { as: 'main' }],
-  ['a role change', { operation: { state: 'running' }, database: { state: 'writable' } }, nobody('changing', true)],
-  ['a diverged server', { divergence: {} }, nobody('diverged', false)],
-  ['a clone', { join: { finished: false } }, nobody('its copy', false)],
-  ['a main that is still read-only', { self: { is_main: true } }, nobody('does not follow', true)],
+  ['a role change', { operation: { state: 'running' }, database: { state: 'writable' } }, nobody('changing', 180_000)],
+  ['a diverged server', { divergence: {} }, nobody('diverged', 0)],
+  ['a clone', { join: { finished: false } }, nobody('its copy', 0)],
+  ['a main that is still read-only', { self: { is_main: true } }, nobody('does not follow', 180_000)],
   ['a main whose PostgreSQL is down', { self: { is_main: true }, database: { state: 'down' } }, { as: 'main' }],
-  ['no WAL', { self: { status: 'late' } }, nobody('does not follow', true)],
-  ['another version', { main: { version: '2.2.0' } }, nobody('versions', false)],
-  ['31 s behind', { self: { replication_lag_seconds: 31 } }, nobody('far behind', true)],
-  ['100 MB behind', { self: { replication_lag_bytes: 1e8 } }, nobody('far behind', true)],
-  ['an unknown lag', { self: { replication_lag_bytes: null } }, nobody('far behind', true)],
+  ['no WAL', { self: { status: 'late' } }, nobody('does not follow', 180_000)],
+  ['another version', { main: { version: '2.2.0' } }, nobody('versions', 45_000)],
+  ['31 s behind', { self: { replication_lag_seconds: 31 } }, nobody('far behind', 180_000)],
+  ['100 MB behind', { self: { replication_lag_bytes: 1e8 } }, nobody('far behind', 180_000)],
+  ['an unknown lag', { self: { replication_lag_bytes: null } }, nobody('far behind', 180_000)],
 ])('%s', (_name, changes, turn) => {
   expect(findBackupTurn(statusOf(changes) as unknown as ClusterStatus)).toEqual(turn);
 });

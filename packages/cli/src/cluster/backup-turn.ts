@@ -1,24 +1,27 @@
 /** Decides whether this server makes its backup now (docs/backup.md#on-a-secondary). */
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
-import { MAX_LAG_BYTES } from '@proxpanel/failover/operations/plans';
 import type { OpenPanel } from './panel.ts';
 
 /** Longer than a failover takes by default. */
 const WAIT_MS = 180_000;
+/** A member's new version is known after the next probe, by default within 30 s. */
+const WAIT_FOR_VERSION_MS = 45_000;
 const PAUSE_MS = 1_000;
 /** From here on, the verdict says "far behind" too. */
 const MAX_LAG_SECONDS = 30;
+/** From here on, a switchover is refused. */
+const MAX_LAG_BYTES = 64 * 2 ** 20;
 
 export type BackupTurn =
   | { readonly as: 'main' }
   | { readonly as: 'secondary'; readonly nodeId: number }
-  | { readonly as: 'nobody'; readonly why: string; readonly mayPass: boolean };
+  | { readonly as: 'nobody'; readonly why: string; readonly waitMs: number };
 
 type Known = Pick<ClusterStatus, 'server' | 'database' | 'nodes' | 'operation' | 'divergence' | 'join'>;
 
 export function findBackupTurn({ server, database, nodes, operation, divergence, join }: Known): BackupTurn {
-  const later = (why: string): BackupTurn => ({ as: 'nobody', why, mayPass: true });
-  const notToday = (why: string): BackupTurn => ({ as: 'nobody', why, mayPass: false });
+  const later = (why: string, waitMs = WAIT_MS): BackupTurn => ({ as: 'nobody', why, waitMs });
+  const notToday = (why: string): BackupTurn => later(why, 0);
   if (operation?.state === 'running') return later('the roles are changing');
   if (database.state === 'writable') return { as: 'main' };
   if (divergence !== null) return notToday('this server has diverged from main');
@@ -30,7 +33,7 @@ export function findBackupTurn({ server, database, nodes, operation, divergence,
     return later('this server does not follow a main');
   // Main's migrations would end the dump, and the other version might not read the file.
   if (nodes.some(({ status, version }) => status !== 'removed' && version !== server.version))
-    return notToday('the servers have different versions');
+    return later('the servers have different versions', WAIT_FOR_VERSION_MS);
   const { replication_lag_bytes: bytes, replication_lag_seconds: seconds } = self;
   if (bytes === null || bytes > MAX_LAG_BYTES || (seconds ?? 0) > MAX_LAG_SECONDS)
     return later('this server is far behind main');
@@ -41,13 +44,14 @@ export function findBackupTurn({ server, database, nodes, operation, divergence,
 export async function awaitBackupTurn(panel: OpenPanel, onWait: (why: string) => void): Promise<BackupTurn> {
   const look = async (): Promise<BackupTurn> => findBackupTurn(await panel.api.call('clusterStatus'));
   let turn = await look();
-  if (turn.as !== 'nobody' || !turn.mayPass) return turn;
+  if (turn.as !== 'nobody' || turn.waitMs === 0) return turn;
   // This process would hold the panel's lock while it waits.
   if (!panel.runs) return { ...turn, why: 'the panel is stopped' };
   onWait(turn.why);
+  const sinceMs = panel.clock.steadyMs();
   const hasPassed = async (): Promise<boolean> => {
     turn = await look();
-    return turn.as !== 'nobody' || !turn.mayPass;
+    return turn.as !== 'nobody' || panel.clock.steadyMs() - sinceMs >= turn.waitMs;
   };
   await panel.pollUntil(hasPassed, { limitMs: WAIT_MS, pauseMs: PAUSE_MS });
   return turn;
