@@ -67,9 +67,12 @@ async function gapOf(successor: Member, fault: () => Promise<unknown>): Promise<
 test('both pages are https, replication is encrypted, and each timer waits for its first night', LONG, async () => {
   const [main] = await waitUntilProtected(members);
   for (const member of members) {
-    expect(await bash(member, `curl -sk -o /dev/null -w '%{http_code}' https://${member.machine.host.address}/`)).toBe(
-      '200',
-    );
+    expect(
+      await bash(
+        member,
+        `curl -sk -H 'Accept: text/html' -o /dev/null -w '%{http_code}' https://${member.machine.host.address}/`,
+      ),
+    ).toBe('200');
     expect(await bash(member, 'systemctl is-active proxpanel-backup.timer')).toBe('active');
     expect(await filesOn(member)).toEqual([]);
   }
@@ -94,7 +97,7 @@ test('on a disk that is 70 % full, backups keep fewer or are skipped, and stay u
     members.map(async (member) => {
       await bash(
         member,
-        `${fillTo(70)}; systemd-run --quiet --unit=meter sh -c 'while df --output=pcent /var; do sleep 0.1; done >/root/meter'`,
+        `${fillTo(70)}; systemd-run --quiet --unit=meter sh -c 'while df --output=pcent /var; do sleep 0.1; done >/run/meter'`,
       );
       let said = '';
       for (let night = 0; night < 6; night += 1) said += await runTimer(member);
@@ -104,7 +107,7 @@ test('on a disk that is 70 % full, backups keep fewer or are skipped, and stay u
       await bash(member, fillTo(78));
       expect(await runTimer(member)).toContain('It was skipped, because it would fill the disk');
       expect(await filesOn(member)).toEqual(kept);
-      const peak = await bash(member, "systemctl stop meter; grep -o '[0-9]*' /root/meter | sort -n | tail -1");
+      const peak = await bash(member, "systemctl stop meter; grep -o '[0-9]*' /run/meter | sort -n | tail -1");
       report(`${member.machine.host.name}: kept ${String(kept.length)} of 6, fullest ${peak} %`);
       expect(Number(peak)).toBeLessThan(80);
     }),

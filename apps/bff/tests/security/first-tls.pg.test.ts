@@ -72,7 +72,7 @@ test('a server that cannot offer TLS is warned, its join leaves TLS on, and the 
   expect(checks.find(({ name }) => name === 'database_port')).toMatchObject({
     warning: true,
     detail: expect.stringMatching(/cannot offer it.*ssl_ciphers/),
-    fix: expect.stringContaining('proxpanel-cluster tls off'),
+    fix: expect.stringContaining('switch TLS off on main'),
   });
   const joined = await panel.expectOk(panel.post<SetupSecondaryReply>('/api/cluster/setup-secondary', body));
   expect(joined.tls_warning).toContain('cannot offer it');

@@ -165,7 +165,7 @@ export function withTlsObstacle(check: ConnectionCheck, obstacle: TlsObstacle | 
     ? say('The cluster uses TLS, and this server cannot offer it, so the join would fail.')
     : say('The cluster uses TLS, so this server will use it too.');
   const fix = say(
-    'Correct this, or first switch TLS off on main: Settings → Cluster → Settings → TLS between the servers, or "proxpanel-cluster tls off".',
+    'Correct this, or first switch TLS off on main: Settings → Cluster → Settings → TLS between the servers.',
   );
   return warned(check.name, inTurn(lead, obstacle.why), fix, check.latency_ms);
 }
