@@ -71,7 +71,8 @@ dump_database() { # directory, maximum size in bytes
 
 # Releases its locks. psql ends when its input does.
 end_snapshot() {
-  if [[ -z ${REQUESTS:-} ]]; then return; fi
+  # In a trap, a bare `return` would give the program's exit code.
+  if [[ -z ${REQUESTS:-} ]]; then return 0; fi
   local input=${SESSION[1]:-}
   exec {REQUESTS}>&- {REPLIES}<&-
   if [[ -n $input ]]; then exec {input}>&-; fi
