@@ -40,6 +40,7 @@ export const pagePaths = [
   '/settings/cluster/set-up',
   '/settings/cluster/set-up/main',
   '/settings/cluster/set-up/main/secret',
+  '/settings/cluster/set-up/main/settings',
   '/settings/cluster/set-up/join',
   '/settings/cluster/set-up/join/leave',
   '/settings/cluster/set-up/join/settings',

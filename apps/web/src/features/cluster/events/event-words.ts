@@ -67,7 +67,7 @@ export function typeText(type: EventType): string {
     rehearsed: t`Rehearsed`,
     backup_done: t`Backup done`,
     nightly_backup: t`Nightly backup`,
-    secondary_backup: t`Backup of a secondary`,
+    secondary_backup: t`Secondary backup`,
   };
   // A server with a newer version may have written a type that is not known here.
   return new Map<string, string>(Object.entries(words)).get(type) ?? wordText(type);
