@@ -70,5 +70,5 @@ test('a test restore that needs more than expected ends at 80 %, and leaves noth
   );
   expect(stdout).toContain('refused It would fill the disk of /var/tmp to 80 %.');
   expect(stderr).not.toContain('No space left');
-  expect((await runChecked(['ls', disk])).stdout).toBe('other\n');
+  expect((await runChecked(['ls', disk])).stdout).toBe('other');
 });
