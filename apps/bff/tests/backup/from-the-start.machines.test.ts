@@ -42,10 +42,9 @@ const countEvents = async (member: Member, condition: string) =>
   Number(await sql(member, `SELECT count(*) FROM cluster_events WHERE ${condition}`));
 const FAILED = "details ->> 'state' = 'failed'";
 
-/** Returns what the timer's service has printed. */
+/** Waits for the backup that runs, or starts one. Returns all that it has printed. */
 function runTimer({ machine }: Member): Promise<string> {
-  const script = `cursor=$(journalctl -n 0 --show-cursor | sed -n 's/^-- cursor: //p')
-    systemctl start proxpanel-backup; journalctl --sync; journalctl -u proxpanel-backup --after-cursor "$cursor" -o cat`;
+  const script = 'systemctl start proxpanel-backup; journalctl --sync; journalctl -I -u proxpanel-backup -o cat';
   return machine.check(['bash', '-c', script], { timeoutMs: LONG.timeout });
 }
 
