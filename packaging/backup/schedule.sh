@@ -128,16 +128,18 @@ remove_timer() {
   remove_program
 }
 
-# Also a timer that an admin has disabled or masked, and the script of an earlier manual.
+# Also a timer that an admin has disabled or masked, and the script of an earlier manual. The default timer counts only with
+# its note, which comes last: without it, a set-up was cut off.
 has_own_choice() {
-  [[ -e $UNITS.timer || -e /etc/cron.daily/proxpanel-backup ]] || as_panel timeout 60 test -e $SCHEDULE_FILE
+  if [[ -e $UNITS.timer ]] && ! is_default; then return 0; fi
+  [[ -e /etc/cron.daily/proxpanel-backup ]] || as_panel timeout 60 test -e $SCHEDULE_FILE
 }
 
 # Installs the timer unless somebody has chosen otherwise. It makes no backup.
 set_up_default() {
   local choice=''
   # An earlier version has not noted where its timer writes.
-  if [[ $DRY_RUN == no && -f $UNITS.timer ]]; then find_postgres && note_timer; fi
+  if [[ $DRY_RUN == no && -f $UNITS.timer ]] && ! is_default; then find_postgres && note_timer; fi
   if [[ ! -d /run/systemd/system ]] || has_own_choice; then return; fi
   if [[ $DRY_RUN == no ]] || in_panel test -e "$ENV_FILE"; then
     choice=$(in_panel proxpanel-cluster backup-choice) || fail 'The database does not say whether backups are wanted.'
