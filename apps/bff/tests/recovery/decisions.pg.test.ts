@@ -166,11 +166,10 @@ beforeAll(async () => {
     INSERT INTO users (id, username, role, password_hash) OVERRIDING SYSTEM VALUE
     SELECT 900, 'kiosk', 'reseller', password_hash FROM users WHERE username = 'once'`);
   await loseWrites(pair, old, main, async () => {
-    // Otherwise Redis would bring the revocations, which a cut link does not.
-    await main.redis.stop();
+    // Otherwise Redis would bring the revocations, or the panel would fetch them. A cut link allows neither.
+    await Promise.all([main.redis.stop(), main.bff.stop()]);
     await work(old, 'old');
   });
-  await main.redis.start();
   await work(main, 'main');
   path = `/api/cluster/lost-rows/${(await listAfterReturn(pair, old, main)).id}`;
 }, 240_000);

@@ -41,7 +41,7 @@ export async function loseWrites(
   await next.postgres.stop();
   await write();
   await old.kill();
-  await next.postgres.start();
+  await next.start();
   await promoteWhenLost(panelOf(pair, next));
 }
 
