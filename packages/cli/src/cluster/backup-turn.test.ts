@@ -22,9 +22,9 @@ const nobody = (why: string, waitMs: number) => ({
 });
 
 test.each([
-  ['a secondary that follows', {}, { as: 'secondary', nodeId: 2 }],
-  ['one that is a little behind', { self: { replication_lag_seconds: 30 } }, { as: 'secondary', nodeId: 2 }],
-  ['beside a removed member', { main: { status: 'removed', version: '2.2.0' } }, { as: 'secondary', nodeId: 2 }],
+  ['a secondary that follows', {}, { as: 'secondary' }],
+  ['one that is a little behind', { self: { replication_lag_seconds: 30 } }, { as: 'secondary' }],
+  ['beside a removed member', { main: { status: 'removed', version: '2.2.0' } }, { as: 'secondary' }],
   ['main, also in an update', { database: { state: 'writable' }, main: { version: '2.2.0' } }, { as: 'main' }],
   ['a role change', { operation: { state: 'running' }, database: { state: 'writable' } }, nobody('changing', 180_000)],
   ['a diverged server', { divergence: {} }, nobody('diverged', 0)],

@@ -13,8 +13,7 @@ const MAX_LAG_SECONDS = 30;
 const MAX_LAG_BYTES = 64 * 2 ** 20;
 
 export type BackupTurn =
-  | { readonly as: 'main' }
-  | { readonly as: 'secondary'; readonly nodeId: number }
+  | { readonly as: 'main' | 'secondary' }
   | { readonly as: 'nobody'; readonly why: string; readonly waitMs: number };
 
 type Known = Pick<ClusterStatus, 'server' | 'database' | 'nodes' | 'operation' | 'divergence' | 'join'>;
@@ -37,7 +36,7 @@ export function findBackupTurn({ server, database, nodes, operation, divergence,
   const { replication_lag_bytes: bytes, replication_lag_seconds: seconds } = self;
   if (bytes === null || bytes > MAX_LAG_BYTES || (seconds ?? 0) > MAX_LAG_SECONDS)
     return later('this server is far behind main');
-  return { as: 'secondary', nodeId: self.id };
+  return { as: 'secondary' };
 }
 
 /** Waits for a start or a role change to end. `onWait` is called once, if there is something to wait for. */
