@@ -30,3 +30,24 @@ test('main tells at once when it goes on alone, but not each step of catching up
   expect(digestIn('alone')).not.toBe(digestIn('safe'));
   expect(digestIn('alone')).toBe(digestIn('unproved'));
 });
+
+test.each([
+  { has_backup_schedule: true },
+  { has_local_backups: true },
+  { has_https: true },
+  { is_self_signed: true },
+  { hooks: ['dns'] },
+  { environment: { TZ: 'set' } },
+  { switchover_obstacle: { sentence: 'The archiver hangs.' } },
+])("the other server's set-up list learns of %j at once", async (change) => {
+  await using server = await aServerInMemory({ node_id: 2 });
+  const context = Object.assign(server.context, { redis: { view: () => ({ state: 'replica', linkUp: true }) } });
+  const membership = membershipOf({ node_id: 2 });
+  const digestWith = (facts: object): string => {
+    Object.assign(context.memory, { parity: { keyed_by: 'key', environment: {}, ...facts } });
+    return stateDigest(context, membership);
+  };
+  const before = digestWith({});
+  expect(digestWith(change)).not.toBe(before);
+  expect(digestWith({})).toBe(before);
+});
