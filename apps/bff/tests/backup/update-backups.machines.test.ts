@@ -5,6 +5,8 @@ import { openHostNetwork } from '@proxpanel/testbed/hosts';
 import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
+import { readStatus } from '../support/panel-status.ts';
+import { waitUntilProtected } from '../support/protection.ts';
 import { bash } from '../support/provider-pair.ts';
 
 const LONG = { timeout: 900_000 };
@@ -43,6 +45,18 @@ test('a pair without backups gets timers, and the secondary waits for the same v
     secondary,
     'proxpanel-backup off; dpkg-reconfigure proxpanel; test ! -e /etc/systemd/system/proxpanel-backup.timer',
   );
+});
+
+test('after the way back, the timer still saves a backup on main', LONG, async () => {
+  for (const member of [secondary, main]) await update(member);
+  const [last, first] = await waitUntilProtected([main, secondary], { despiteWarnings: true });
+  for (const member of [first, last]) {
+    await member.machine.put(process.env['PROXPANEL_RELEASE_2_2'] ?? '', 'root/proxpanel_1_amd64.deb');
+    await bash(member, `cd; ${blockNamed('downgrade')}`);
+  }
+  const [now] = await waitUntilProtected([main, secondary], { despiteWarnings: true });
+  expect((await readStatus(now.panel)).nodes.map(({ version }) => version)).toEqual(['2.2.0', '2.2.0']);
+  expect(await bash(now, RUN_TIMER)).toContain('Saved: /var/backups/proxpanel/');
 });
 
 test('a pair with encrypted backups on a share keeps them, and its secondary adds its own', LONG, async () => {
