@@ -7,9 +7,8 @@ const WAIT_MS = 180_000;
 /** A member's new version is known after the next probe, by default within 30 s. */
 const WAIT_FOR_VERSION_MS = 45_000;
 const PAUSE_MS = 1_000;
-/** From here on, the verdict says "far behind" too. */
+// The limits of the verdict's "far behind" and of a switchover. This layer may not import them, so the test compares them.
 const MAX_LAG_SECONDS = 30;
-/** From here on, a switchover is refused. */
 const MAX_LAG_BYTES = 64 * 2 ** 20;
 
 export type BackupTurn =
