@@ -40,6 +40,8 @@ export interface Endpoint {
   readonly access: Access;
   readonly runsOn: 'any' | 'main';
   readonly body?: z.ZodType;
+  /** For a JSON body that may be larger than others. */
+  readonly bodyLimits?: { readonly bytes: number; readonly values: number };
   /** For a body of raw bytes instead of JSON: the allowed media types, the highest size, and whether it stays out of memory. */
   readonly bytes?: { readonly types: readonly string[]; readonly limitBytes: number; readonly onDisk?: true };
   readonly query?: z.ZodType;
@@ -52,6 +54,8 @@ export interface Endpoint {
   readonly successStatus?: number;
   /** Missing: see `copyWaitOf`. */
   readonly copyWait?: CopyWait;
+  /** The write may take minutes, so a server that forwards it waits that long. */
+  readonly isLong?: true;
 }
 
 /** Returns the path with all `:name` parameters replaced. Values are escaped, so a `/` in a value cannot change the path. */

@@ -11,6 +11,7 @@ import { clusterEndpoints } from './endpoints/cluster.ts';
 import { accountEndpoints } from './endpoints/accounts.ts';
 import { goBackEndpoints } from './endpoints/go-back.ts';
 import { lostRowEndpoints } from './endpoints/lost-rows.ts';
+import { massChangeEndpoints } from './endpoints/mass-changes.ts';
 import { notificationEndpoints } from './endpoints/notifications.ts';
 import { panelEndpoints } from './endpoints/panel.ts';
 import { peopleEndpoints } from './endpoints/staff.ts';
@@ -23,6 +24,7 @@ import { updateEndpoints } from './endpoints/updates.ts';
 export const endpoints = {
   ...panelEndpoints,
   ...accountEndpoints,
+  ...massChangeEndpoints,
   ...peopleEndpoints,
   ...recordEndpoints,
   ...retentionEndpoints,

@@ -15,21 +15,25 @@ const FIRST_PROBLEM: z.core.ParseContextInternal<z.core.$ZodIssue> = { abortEarl
  *
  * @throws Fault INVALID_REQUEST or INVALID_SECRET_FORMAT, with `field`.
  */
-export function parseInput<Schema extends ZodType>(schema: Schema, input: unknown): z.output<Schema> {
-  requireFewValues(input);
+export function parseInput<Schema extends ZodType>(
+  schema: Schema,
+  input: unknown,
+  maxValues = MAX_VALUES,
+): z.output<Schema> {
+  requireFewValues(input, maxValues);
   const result = schema.safeParse(input, FIRST_PROBLEM);
   if (result.success) return result.data;
   throw faultOfZodError(result.error);
 }
 
 /** Without recursion, because a body may be nested deeper than the stack. */
-function requireFewValues(input: unknown): void {
+function requireFewValues(input: unknown, maxValues: number): void {
   const values = [input];
   for (const value of values) {
     if (typeof value !== 'object' || value === null) continue;
     const inner: unknown[] = Object.values(value);
-    if (values.length - 1 + inner.length > MAX_VALUES)
-      throw new Fault('INVALID_REQUEST', `The body has more than ${String(MAX_VALUES)} values.`);
+    if (values.length - 1 + inner.length > maxValues)
+      throw new Fault('INVALID_REQUEST', `The body has more than ${String(maxValues)} values.`);
     for (const each of inner) values.push(each);
   }
 }

@@ -83,6 +83,8 @@ const filters = {
   reseller_id: z.coerce.number().pipe(idSchema).optional(),
 };
 
+export const subscriberFiltersSchema = z.object(filters);
+
 export const listSubscribersQuerySchema = z.object({
   ...filters,
   sort: subscriberSortSchema.default('newest'),

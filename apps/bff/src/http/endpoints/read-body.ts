@@ -21,16 +21,20 @@ const SCRIPT_TYPES = ['application/json', 'application/x-www-form-urlencoded'];
 
 // A compressed body may become a thousand times larger when it is unpacked. So compressed bodies are refused. The page, the
 // scripts and other servers never send one.
-const peopleReader = express.json({ limit: PEOPLE_LIMIT_BYTES, inflate: false, verify: requireUtf8 });
+const peopleReader = (limit: number): RequestHandler => express.json({ limit, inflate: false, verify: requireUtf8 });
 const scriptJsonReader = express.json({ limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const scriptFormReader = express.urlencoded({ extended: false, limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const peerReader = express.raw({ type: () => true, limit: PEER_LIMIT_BYTES, inflate: false });
 const unauthenticatedReader = express.raw({ type: () => true, limit: UNAUTHENTICATED_LIMIT_BYTES, inflate: false });
 
 /** Reads the JSON body of a person's call; a call without a body is an empty object. */
-export async function readPeopleBody(request: Request, response: Response): Promise<unknown> {
+export async function readPeopleBody(
+  request: Request,
+  response: Response,
+  limitBytes = PEOPLE_LIMIT_BYTES,
+): Promise<unknown> {
   refuseOtherTypes(request, JSON_TYPES);
-  await runMiddleware(peopleReader, request, response);
+  await runMiddleware(peopleReader(limitBytes), request, response);
   return request.body ?? {};
 }
 

@@ -157,7 +157,7 @@ async function answer(
 /** Returns the body. Raw bytes stay as they arrived. JSON is checked against the endpoint's schema. */
 function bodyOf(endpoint: Endpoint, input: unknown): unknown {
   if (endpoint.bytes !== undefined) return input;
-  return endpoint.body === undefined ? undefined : parseInput(endpoint.body, input);
+  return endpoint.body === undefined ? undefined : parseInput(endpoint.body, input, endpoint.bodyLimits?.values);
 }
 
 async function admit(
@@ -186,7 +186,8 @@ async function admit(
       if (endpoint.bytes !== undefined) {
         return { ...nobody, ...signedIn, input: await readUploadedBytes(request, response, endpoint.bytes) };
       }
-      return { ...nobody, ...signedIn, input: hasBody ? await readPeopleBody(request, response) : undefined };
+      const input = hasBody ? await readPeopleBody(request, response, endpoint.bodyLimits?.bytes) : undefined;
+      return { ...nobody, ...signedIn, input };
     }
     case 'script': {
       const scriptToken = bearerToken(request);

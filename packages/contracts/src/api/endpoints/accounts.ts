@@ -51,6 +51,7 @@ export const accountEndpoints = {
     reply: importLineSchema,
     replyType: 'application/x-ndjson',
     copyWait: 'in_route',
+    isLong: true,
   },
   createSubscriber: {
     ...sellers,

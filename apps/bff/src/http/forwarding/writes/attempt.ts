@@ -13,6 +13,7 @@ export interface Job {
   readonly request: (Omit<RelayedRequest, 'body'> & { readonly body: RelayedRequest['body'] | TempFile }) | null;
   /** A dry run saves nothing, however it ends. */
   readonly isDryRun?: boolean;
+  readonly isLong?: boolean | undefined;
   readonly sessionExpiresAtMs: number;
   readonly signal: AbortSignal;
   readonly runHere: () => Promise<Reply>;

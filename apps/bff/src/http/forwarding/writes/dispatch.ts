@@ -17,13 +17,13 @@ import { createReplayWatch, type ReplayDeps, type ReplayWatch } from './replay-w
 import { createWaitQueue, MAX_WAIT_MS, type Ticket, type WaitDeps } from './wait-queue.ts';
 import type { WriteRoute } from '@proxpanel/cluster/ports/forwarding-ports';
 
-export const MAX_WAITING = { writes: 256, reads: 256, signIns: 32, imports: 3 } as const;
+export const MAX_WAITING = { writes: 256, reads: 256, signIns: 32, longWrites: 3 } as const;
 /** Also the last try of a write gets this long, because a time-out makes its outcome unknown. */
 const MIN_CALL_MS = 4_000;
 /** A main that hangs may have been replaced meanwhile. */
 const MAX_READ_CALL_MS = 10_000;
 /** Enough to send the largest file at 0.5 Mbit/s, and for main's own limit on reading it. */
-const MAX_IMPORT_CALL_MS = 30 * 60_000;
+const MAX_LONG_CALL_MS = 30 * 60_000;
 /** Well below the page's time limit: a read that is given up would leave the next one to wait again. */
 const MAX_READ_WAIT_FOR_MAIN_MS = 5_000;
 /** These come after the look-up of the key, so they also settle an earlier try. */
@@ -63,16 +63,15 @@ export function createDispatcher(deps: DispatchDeps): Dispatcher {
   const reads = queueFor(MAX_WAITING.reads);
   // Anybody can send a sign-in, so those must not use up the other places.
   const signIns = queueFor(MAX_WAITING.signIns);
-  // An import keeps its place and its bytes for minutes.
-  const imports = queueFor(MAX_WAITING.imports);
+  // An import or another long write keeps its place and its bytes for minutes.
+  const longWrites = queueFor(MAX_WAITING.longWrites);
   return {
-    write: (job, hasKey) => (isImport(job) ? imports : writes)(job, (ticket) => write(parts, job, ticket, hasKey)),
+    write: (job, hasKey) =>
+      (job.isLong === true ? longWrites : writes)(job, (ticket) => write(parts, job, ticket, hasKey)),
     read: (job) => reads(job, (ticket) => read(parts, job, ticket)),
     signIn: (job) => signIns(job, (ticket) => read(parts, job, ticket)),
   };
 }
-
-const isImport = (job: Job): boolean => job.request?.body instanceof TempFile;
 
 async function write(parts: Parts, job: Job, ticket: Ticket, hasKey: boolean): Promise<Reply> {
   let mayBeSaved = false;
@@ -105,7 +104,7 @@ async function tryWrite(parts: Parts, job: Job, ticket: Ticket): Promise<Attempt
 
 async function forwardWrite(parts: Parts, job: Job, ticket: Ticket): Promise<Attempt> {
   // Main's reply may wait for a slow secondary, so a write gets all the remaining time.
-  const timeoutMs = isImport(job) ? MAX_IMPORT_CALL_MS : Math.max(MIN_CALL_MS, ticket.remainingMs());
+  const timeoutMs = job.isLong === true ? MAX_LONG_CALL_MS : Math.max(MIN_CALL_MS, ticket.remainingMs());
   const attempt = await writeOnMain(parts, job, timeoutMs);
   if (attempt.outcome === 'answered' && attempt.status < 300 && job.request !== null) {
     await parts.refresh(job.request.path, await parts.replay.waitFor(attempt.position ?? null, job.signal));

@@ -85,9 +85,16 @@ async function answerHere(deps: RelayDeps, incoming: Incoming, runHere: Job['run
 }
 
 function jobOf(incoming: Incoming, runHere: Job['runHere']): Job {
-  const { name, request, user, signal } = incoming;
+  const { name, endpoint, request, user, signal } = incoming;
   const isDryRun = name === 'importSubscribers' && request.query['dry_run'] === 'true';
-  return { request: requestOf(incoming), isDryRun, sessionExpiresAtMs: user?.expiresAtMs ?? 0, signal, runHere };
+  return {
+    request: requestOf(incoming),
+    isDryRun,
+    isLong: endpoint.isLong,
+    sessionExpiresAtMs: user?.expiresAtMs ?? 0,
+    signal,
+    runHere,
+  };
 }
 
 function requestOf(incoming: Incoming): Job['request'] {
