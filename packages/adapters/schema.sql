@@ -1,4 +1,4 @@
--- The panel's database after the migration 0036_chosen_time_zone, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0037_journal_passwords, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -1512,7 +1512,7 @@ AS $function$
     INSERT INTO cluster_subscriber_edits VALUES (NEW.id) ON CONFLICT (subscriber_id) DO UPDATE SET subscriber_id = excluded.subscriber_id;
     IF NEW.id = OLD.id THEN
       INSERT INTO cluster_journal (table_name, row_id, old_values, new_values)
-      SELECT TG_TABLE_NAME, NEW.id, jsonb_object_agg(key, CASE WHEN key ~* 'pass|secret|sealed|token|private_key|second_factor' THEN '"changed"' ELSE value END),
+      SELECT TG_TABLE_NAME, NEW.id, jsonb_object_agg(key, CASE WHEN key ~* 'pass|secret|sealed|token|private_key|second_factor' AND key <> 'password_sealed' THEN '"changed"' ELSE value END),
              jsonb_object_agg(key, CASE WHEN key ~* 'pass|secret|sealed|token|private_key|second_factor' THEN '"changed"' ELSE after -> key END)
         FROM jsonb_each(before) WHERE value <> after -> key HAVING count(*) > 0;
     ELSE

@@ -50,13 +50,16 @@ test('records no session, no update without a change, and no rollback', async ()
   expect(await entries()).toEqual([]);
 });
 
-test('keeps no secret but the last password of a deleted subscriber', async () => {
+test("keeps no secret but a subscriber's replaced or deleted password", async () => {
   await sql(`INSERT INTO nas_devices (name, address, type, secret_sealed) VALUES ('r', '10.0.0.1', 'other', 'one');
     UPDATE nas_devices SET secret_sealed = 'two'; DELETE FROM nas_devices;
     INSERT INTO subscribers (username, password_sealed) VALUES ('lina', 'one');
     UPDATE subscribers SET password_sealed = 'z' WHERE id = 3; DELETE FROM subscribers WHERE id = 3`);
   expect(JSON.stringify(await entries()).match(/(?<=_sealed":)"[^"]*"/g)).toEqual([
-    ...Array<string>(4).fill('"changed"'),
+    '"changed"',
+    '"changed"',
+    String.raw`"\\x6f6e65"`,
+    '"changed"',
     String.raw`"\\x7a"`,
   ]);
 });

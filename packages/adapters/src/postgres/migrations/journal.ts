@@ -70,8 +70,12 @@ const WHOLE_ROWS = `
     RETURN NULL;
   END $$`;
 
-/** A row with a new key is another row. */
-const updateFunction = (name: string, more: string): string => `
+/**
+ * A row with a new key is another row.
+ *
+ * @param isOldValueHidden a condition on the column's name `key`.
+ */
+const updateFunction = (name: string, more: string, isOldValueHidden = `key ~* ${SECRET}`): string => `
   CREATE OR REPLACE FUNCTION ${name}() RETURNS trigger ${AS_OWNER} AS $$
   DECLARE
     before jsonb := to_jsonb(OLD) - 'open_sessions';
@@ -80,7 +84,7 @@ const updateFunction = (name: string, more: string): string => `
     ${more}
     IF NEW.id = OLD.id THEN
       INSERT INTO cluster_journal (table_name, row_id, old_values, new_values)
-      SELECT TG_TABLE_NAME, NEW.id, jsonb_object_agg(key, CASE WHEN key ~* ${SECRET} THEN '"changed"' ELSE value END),
+      SELECT TG_TABLE_NAME, NEW.id, jsonb_object_agg(key, CASE WHEN ${isOldValueHidden} THEN '"changed"' ELSE value END),
              jsonb_object_agg(key, CASE WHEN key ~* ${SECRET} THEN '"changed"' ELSE after -> key END)
         FROM jsonb_each(before) WHERE value <> after -> key HAVING count(*) > 0;
     ELSE
@@ -124,4 +128,9 @@ export const JOURNAL = [
   // Retention's clock has stood still while no period was set, and would need years to catch up.
   'UPDATE retention_settings SET confirmed_at = now() WHERE num_nonnulls(sessions_days, daily_counters_days, audit_log_days, events_days) = 0',
   'ALTER TABLE added_rows ADD COLUMN IF NOT EXISTS had_conflict boolean NOT NULL DEFAULT false',
+] as const;
+
+/** A replaced password stays, encrypted, so that an undo can bring it back. Readers of 2.2.0 use only the column's name. */
+export const JOURNAL_PASSWORDS = [
+  updateFunction('panel_note_edit', NOTE_EDIT, `key ~* ${SECRET} AND key <> 'password_sealed'`),
 ] as const;

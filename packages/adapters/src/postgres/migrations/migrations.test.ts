@@ -45,6 +45,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0034_radius_functions': 'faeefc7b7161aaf131438bb862999ddcbca935dec9165b55ad087069771a61c7',
   '0035_ambiguous_dates': '7498840c50b2218bdf88d4ab9a9fbfb006f403751efbeb0ac6c467a7d64f3beb',
   '0036_chosen_time_zone': 'eabe62aed4c49b226f036cd05f433bb4a686fb41a58987be3c23956771b6bb27',
+  '0037_journal_passwords': '27fb625e3bb6d2f1c145de2b012362e32ff35a1319e0bf225a1c59b2cb934f8a',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -12,7 +12,7 @@ import { sqlState } from '../connections/faults.ts';
 import { AMBIGUOUS_DATES } from './ambiguous-dates.ts';
 import { COA } from './coa.ts';
 import { FIXED_IP } from './fixed-ip.ts';
-import { JOURNAL } from './journal.ts';
+import { JOURNAL, JOURNAL_PASSWORDS } from './journal.ts';
 import { KNOWN_SPEEDS } from './known-speeds.ts';
 import { MOVED_SESSIONS } from './moved-sessions.ts';
 import { panelMigration } from './panel-migration.ts';
@@ -489,5 +489,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
                    FROM audit_log WHERE left(entity_id, 100) COLLATE "C" = 'radius') AS chosen
           WHERE chosen.at IS NOT NULL`,
       ),
+  },
+  '0037_journal_passwords': {
+    up: (db) => runStatements(db, ...JOURNAL_PASSWORDS),
   },
 };
