@@ -43,6 +43,7 @@ import { runRestoreNotes } from './commands/restore-notes.ts';
 import { runRestore } from './commands/restore.ts';
 import { parseSeedNumber, runSeed, type SeedOptions } from './commands/seed.ts';
 import { addUndeleteCommands } from './commands/undelete.ts';
+import { addUndoCommand } from './commands/undo.ts';
 import { addUser, changeUser, listUsers, turnOffSecondFactor } from './commands/users.ts';
 import { addTokenCommands } from './commands/tokens.ts';
 import { addPlacementCommands } from './cluster/placement.ts';
@@ -387,6 +388,7 @@ addUndeleteCommands(program, {
 addImportCommand(program).action(async (file: string, flags: ImportFlags) => {
   exitCode = await runImport(readCliEnvironment(givenEnvFile()), terminal, file, flags);
 });
+addUndoCommand(program, () => readCliEnvironment(givenEnvFile()), terminal);
 addHttpsCommand(program, () => readCliEnvironment(givenEnvFile()), terminal);
 addPlacementCommands(program, withPanel, terminal);
 addSetupListCommand(program, withPanel, terminal);

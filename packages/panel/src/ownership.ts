@@ -9,6 +9,12 @@ export function ownerOf(user: User): Owner {
   return user.role === 'reseller' ? user.username : null;
 }
 
+/** @throws Fault ADMIN_ONLY. */
+export function requireMayChooseReseller(user: User): void {
+  if (user.role === 'reseller')
+    throw new Fault('ADMIN_ONLY', 'Only an admin gives a subscriber to another reseller.', { field: 'reseller_id' });
+}
+
 /**
  * Returns the `:id` of a path as a number.
  *

@@ -16,6 +16,8 @@ import { createCountStore } from '@proxpanel/adapters/postgres/panel-store/count
 import { createPanelFacts } from '@proxpanel/adapters/postgres/panel-store/facts';
 import { createKeyStore } from '@proxpanel/adapters/postgres/panel-store/idempotency-keys';
 import { createKeyedWrites } from '@proxpanel/panel/keyed-writes';
+import { createLargeWork } from '@proxpanel/panel/mass-changes/large-work';
+import { createMassChangeStore } from '@proxpanel/adapters/postgres/panel-store/mass-changes/store';
 import { createRecordStore } from '@proxpanel/adapters/postgres/panel-store/records';
 import { createBusinessCalendar } from '@proxpanel/adapters/postgres/panel-store/business-calendar';
 import { createRadiusSettingsStore } from '@proxpanel/adapters/postgres/panel-store/radius-settings';
@@ -32,6 +34,7 @@ import { createCountCache } from '@proxpanel/adapters/redis/count-cache';
 import { connectToRedis } from '@proxpanel/adapters/redis/redis-connection';
 import { registerAuthRoutes } from '../routes/auth-routes.ts';
 import { registerImportRoutes } from '../routes/import-routes.ts';
+import { registerMassChangeRoutes } from '../routes/mass-change-routes.ts';
 import { registerPeopleRoutes } from '../routes/people-routes.ts';
 import { registerRecordRoutes } from '../routes/record-routes.ts';
 import { registerSellingRoutes } from '../routes/selling-routes.ts';
@@ -85,6 +88,8 @@ export async function createPanel(surroundings: PanelSurroundings) {
     ...(await openChannels(surroundings, seal)),
     subscribers: createSubscriberStore(connections.panel),
     imports: createImportStore(connections.panel),
+    massChanges: createMassChangeStore(connections),
+    largeWork: createLargeWork(surroundings.takesWrites),
     takesWrites: surroundings.takesWrites,
     awaitCopy: surroundings.awaitCopy,
     services: createServiceStore(connections.panel),
@@ -113,6 +118,7 @@ export function registerPanelRoutes(register: Register, panel: Panel, view: Clus
   registerTokenRoutes(register, panel);
   registerSubscriberRoutes(register, panel);
   registerImportRoutes(register, panel);
+  registerMassChangeRoutes(register, panel);
   registerSellingRoutes(register, { ...panel, ...view });
   registerRecordRoutes(register, { ...panel, ...view });
   registerUploadRoutes(register, panel);

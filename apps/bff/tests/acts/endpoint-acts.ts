@@ -54,6 +54,17 @@ const recordActs: Acts = {
     expect(await importByApi(panel, `${file}\nimported,,`)).toMatchObject({ outcome: 'invalid' });
     expect(await importByApi(panel, file, 'update=true')).toMatchObject({ counts: { added: 1, updated: 1 } });
   },
+  async bulkAction(stage) {
+    const ids = changedOf(stage, stage.records.subscribers);
+    expect(await call(stage.panel, 'bulkAction', { action: 'disable', ids })).toMatchObject({ counts: { changed: 2 } });
+  },
+  async undoMassChange({ panel, records }) {
+    await call(panel, 'bulkAction', { action: 'delete', ids: [records.subscribers.kept] });
+    const [deletion] = (await call(panel, 'listMassChanges')).rows;
+    expect(await call(panel, 'undoMassChange', {}, { id: deletion?.id ?? '' })).toMatchObject({
+      counts: { restored: 1 },
+    });
+  },
   createSubscriber: ({ panel }) =>
     panel.expectOk(
       panel.post(

@@ -41,6 +41,11 @@ export const COMMAND_ACTS: Readonly<Record<string, Act>> = {
     writeFileSync(file, 'username\nfrom-the-host');
     return runCommand(server, 'import', file);
   },
+  async undo({ server }) {
+    await server.postgres.query("INSERT INTO subscribers (username) VALUES ('by-mistake-1'), ('by-mistake-2')");
+    const id = /[0-9a-f-]{36}/.exec(await runCommand(server, 'undo'))?.[0] ?? '';
+    expect(await runCommand(server, 'undo', id, '--yes')).toContain('Undone. Subscribers: 2 removed.');
+  },
   seed: ({ server }) => runCommand(server, 'seed', '--subscribers', '20', '--beside-real-ones'),
   'next-invoice': ({ server }) => runCommand(server, 'next-invoice', '900000000'),
   async 'undelete-rows'({ server, records }) {

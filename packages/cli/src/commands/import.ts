@@ -8,7 +8,6 @@ import {
   DATE_ORDERS,
   IMPORT_FIELDS,
   importQuerySchema,
-  type ImportProgress,
   type ImportQuestion,
   type ImportReport,
 } from '@proxpanel/contracts/panel/subscriber-import';
@@ -17,6 +16,7 @@ import { createColumnSeal } from '@proxpanel/panel/seal-column';
 import { actorOfHost } from '../cli-environment.ts';
 import { openImportFile } from '../import/open-file.ts';
 import { questionLines, reportLines } from '../import/report-lines.ts';
+import { createProgressPrinter } from '../progress-printer.ts';
 import type { Terminal } from '../terminal.ts';
 import { withDatabase } from '../with-database.ts';
 
@@ -30,8 +30,6 @@ export interface ImportFlags {
   readonly dateOrder?: string;
   readonly headerRow?: string;
 }
-
-const MIN_ROWS_FOR_PROGRESS = 5_000;
 
 export function addImportCommand(program: Command): Command {
   return program
@@ -120,15 +118,4 @@ async function ask(terminal: Terminal, question: ImportQuestion): Promise<string
   const answer = await terminal.ask(`${questionLines(question, false).join('\n')}\n>`);
   if (answer === '') throw new Fault('CONFIRMATION_NEEDED', 'Nothing was imported.');
   return answer.toLowerCase();
-}
-
-/** Writes a line to standard error for each fifth of a phase. */
-function createProgressPrinter(): (progress: ImportProgress) => void {
-  const printed = { checking: 0, saving: 0 };
-  return ({ phase, done, total }) => {
-    const fifths = Math.floor((done * 5) / total);
-    if (total >= MIN_ROWS_FOR_PROGRESS && fifths > printed[phase])
-      process.stderr.write(`${phase}: ${String(done)} of ${String(total)} rows\n`);
-    printed[phase] = fifths;
-  };
 }

@@ -5,6 +5,8 @@ import { timestampSchema } from '../primitives.ts';
 /** A day less than the change journal's period, so that no part of an offered change has been pruned. */
 export const UNDO_DAYS = 29;
 export const MAX_LISTED_LEFT = 1_000;
+/** Recovery's SQL file leaves no audit entry, so it marks its journal entries with this request key. */
+export const RECOVERY_FILE_KEY = 'recovery';
 
 export const massChangeSchema = z.object({
   /** The id of one of its journal entries. */

@@ -2,7 +2,7 @@
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { ChangeSubscriberBody, CreateSubscriberBody, Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { Fault } from '@proxpanel/contracts/fault';
-import { ownerOf } from '../ownership.ts';
+import { ownerOf, requireMayChooseReseller } from '../ownership.ts';
 import type { BusinessCalendar, ResellerStore, ServiceStore, SubscriberStore, SubscriberValues } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { resolveTime } from '../business-time.ts';
@@ -58,9 +58,7 @@ async function toStoredValues(
   user: User,
   { password, ...body }: Omit<ChangeSubscriberBody, 'row_version'>,
 ): Promise<SubscriberValues> {
-  if (user.role === 'reseller' && body.reseller_id !== undefined) {
-    throw new Fault('ADMIN_ONLY', 'Only an admin gives a subscriber to another reseller.', { field: 'reseller_id' });
-  }
+  if (body.reseller_id !== undefined) requireMayChooseReseller(user);
   // The address could be that of a gateway, or of another reseller's customer.
   if (user.role === 'reseller' && body.fixed_ip !== undefined) {
     throw new Fault('ADMIN_ONLY', 'Only an admin sets a fixed IP address.', { field: 'fixed_ip' });

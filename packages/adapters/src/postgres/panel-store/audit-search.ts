@@ -10,10 +10,12 @@ import {
 } from '@proxpanel/contracts/panel/audit-search';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import type { DatabasePool } from '../connections/pool.ts';
+import { hasJournal } from '../journal/journal-state.ts';
 import { AUDIT_ACTOR, AUDIT_ENTITY, AUDIT_ID, AUDIT_NAME } from '../migrations/search-indexes.ts';
 import { GIVE_UP, recordsNamed, spellingsOf, withNames } from './audit-names.ts';
 import { withinDays } from './business-calendar.ts';
 import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
+import { asAuditEntry, massChangesOf } from './mass-changes/subscriber-history.ts';
 import { readNewestFirst } from './newest-first.ts';
 
 const ACTOR = sql.raw(AUDIT_ACTOR);
@@ -30,16 +32,25 @@ function about(records: readonly AuditedRecord[]): RawBuilder<SqlBool> {
   );
 }
 
-/** The conditions that hold for every kind of entry. */
-async function sharedConditions(panel: DatabasePool, filters: AuditFilters): Promise<Condition[]> {
-  const { entity, entity_id: id, name } = filters;
-  const found: Condition[] = await withinDays(panel, 'at', filters);
-  if (isGiven(id)) found.push(isGiven(entity) ? about([{ entity, entity_id: id }]) : sql`${ID} = ${id}`);
-  if (isGiven(name)) {
-    const givenUp = sql<SqlBool>`action = ${GIVE_UP} AND ${sql.raw(AUDIT_NAME)} = lower(${name})`;
-    found.push(anyOf([about(await recordsNamed(panel.db, name)), givenUp]));
+/** Returns a condition for each filter that names records, and the ids of the subscribers who match them all. */
+async function namedRecords(
+  panel: DatabasePool,
+  { entity, entity_id: id, name }: AuditFilters,
+): Promise<{ conditions: Condition[]; subscriberIds: string[] }> {
+  const conditions: Condition[] = [];
+  let records: AuditedRecord[] = [];
+  if (isGiven(id)) {
+    conditions.push(isGiven(entity) ? about([{ entity, entity_id: id }]) : sql`${ID} = ${id}`);
+    records = [{ entity: 'subscriber', entity_id: id }];
   }
-  return found;
+  if (isGiven(name)) {
+    records = await recordsNamed(panel.db, name);
+    conditions.push(
+      anyOf([about(records), sql<SqlBool>`action = ${GIVE_UP} AND ${sql.raw(AUDIT_NAME)} = lower(${name})`]),
+    );
+  }
+  const ids = records.filter((record) => record.entity === 'subscriber').map((record) => record.entity_id);
+  return { conditions, subscriberIds: ids.filter((each) => /^\d{1,10}$/.test(each) && (!isGiven(id) || each === id)) };
 }
 
 /**
@@ -63,7 +74,10 @@ function alternativesOf({ actor, entity }: AuditFilters): Condition[] {
 
 export function listAudit(panel: DatabasePool, query: ListAuditQuery): Promise<ReplyOf<'listAudit'>> {
   return panel.guard(async () => {
-    const shared = await sharedConditions(panel, query);
+    const days = await withinDays(panel, 'at', query);
+    const { conditions, subscriberIds } = await namedRecords(panel, query);
+    const shared = [...days, ...conditions];
+    const readsJournal = subscriberIds.length > 0 && (await hasJournal(panel));
     const alternatives = alternativesOf(query);
     const isFiltered = shared.length > 0 || alternatives.length > 1;
     const list = { name: 'audit', time: isFiltered ? 'at' : undefined } as const;
@@ -73,7 +87,14 @@ export function listAudit(panel: DatabasePool, query: ListAuditQuery): Promise<R
         (each) => sql`(SELECT * FROM audit_log WHERE ${allOf([...shared, each, after])} ${newest})`,
       );
       const found = sql<AuditEntry>`SELECT * FROM (${sql.join(parts, sql` UNION ALL `)}) AS entries ${newest}`;
-      return (await found.execute(panel.db)).rows;
+      const { rows: entries } = await found.execute(panel.db);
+      if (!readsJournal) return entries;
+      const journalled = await sql<AuditEntry>`
+        SELECT * FROM ${massChangesOf(subscriberIds)} AS entries WHERE ${allOf([...days, anyOf(alternatives), after])} ${newest}`.execute(
+        panel.db,
+      );
+      const all = [...entries, ...journalled.rows.map(asAuditEntry)];
+      return all.toSorted((left, right) => Date.parse(right.at) - Date.parse(left.at) || right.id - left.id);
     });
     return { rows: await withNames(panel.db, rows), next };
   });

@@ -1,8 +1,9 @@
 /** Days and months in the business time zone (docs/settings.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
 import { sql, type RawBuilder, type SqlBool } from 'kysely';
 import type { DayRange } from '@proxpanel/contracts/panel/day-range';
+import type { Calendar } from '@proxpanel/contracts/panel/renewed-expiry';
 import type { DatabasePool } from '../connections/pool.ts';
-import { onlyRow } from '../connections/session.ts';
+import { onlyRow, type Session } from '../connections/session.ts';
 import type { BusinessCalendar } from '@proxpanel/panel/ports';
 
 /** Before the migration, the views use the zone of the session. */
@@ -40,7 +41,22 @@ export async function withinDays(
   ];
 }
 
-const ADD_SQL = 'SELECT ($2::timestamptz AT TIME ZONE $1 + $3::interval) AT TIME ZONE $1 AS at';
+/** Returns SQL for `time` plus `count` times `unit`. An hour has 60 minutes also when the clocks change. */
+export function addPeriodSql(time: string, count: string, unit: string, businessZone: string): string {
+  const zone = `(CASE ${unit} WHEN 'hour' THEN 'UTC' ELSE ${businessZone} END)`;
+  return `((${time} AT TIME ZONE ${zone} + (${count} || ' ' || ${unit})::interval) AT TIME ZONE ${zone})`;
+}
+
+const ADD_SQL = `SELECT ${addPeriodSql('$2::timestamptz', '$3::text', '$4::text', '$1::text')} AS at`;
+
+export function calendarIn(session: Pick<Session, 'query'>, zone: string): Calendar {
+  return {
+    async add(atMs, count, unit) {
+      return onlyRow(await session.query<{ at: string }>(ADD_SQL, [zone, new Date(atMs).toISOString(), count, unit]))
+        .at;
+    },
+  };
+}
 
 export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
   const timeOf = async (text: string, values: string[]): Promise<string> =>
@@ -49,10 +65,6 @@ export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
     startOfDay: async (atMs) => timeOf(START_OF_DAY_SQL, [await readTimeZone(panel), new Date(atMs).toISOString()]),
     toUtc: async (localTime) =>
       timeOf('SELECT $2::timestamp AT TIME ZONE $1 AS at', [await readTimeZone(panel), localTime]),
-    async add(atMs, count, unit) {
-      // An hour has 60 minutes also when the clocks change.
-      const zone = unit === 'hour' ? 'UTC' : await readTimeZone(panel);
-      return timeOf(ADD_SQL, [zone, new Date(atMs).toISOString(), `${String(count)} ${unit}`]);
-    },
+    add: async (atMs, count, unit) => calendarIn(panel, await readTimeZone(panel)).add(atMs, count, unit),
   };
 }

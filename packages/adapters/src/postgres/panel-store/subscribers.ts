@@ -93,7 +93,7 @@ async function usageOf(db: Db, id: number): Promise<ReplyOf<'subscriberUsage'>> 
 }
 
 /** Returns the owner's id. If the reseller does not exist any more, returns 0, which is the id of nobody. */
-async function ownerIdOf(db: Db | Changing, owner: Owner): Promise<OwnerId> {
+export async function ownerIdOf(db: Db | Changing, owner: Owner): Promise<OwnerId> {
   if (owner === null) return null;
   const row = await db.selectFrom('users').select('id').where('username', '=', owner).executeTakeFirst();
   return row?.id ?? 0;

@@ -16,6 +16,8 @@ export interface PanelDatabase extends AsyncDisposable {
   readonly server: PostgresServer;
   /** The panel's own role. */
   readonly panel: DatabasePool;
+  /** The superuser. */
+  readonly cluster: DatabasePool;
   /** Every audit row since the last call, in its order. */
   newAudit(): Promise<AuditedChange[]>;
 }
@@ -37,6 +39,7 @@ export async function startPanelDatabase(): Promise<PanelDatabase> {
   return {
     server,
     panel: connections.panel,
+    cluster: connections.cluster,
     async newAudit() {
       const rows = await server.query<AuditedChange & { id: string }>(
         'SELECT id::int, actor, action, entity, entity_id, changes FROM audit_log WHERE id > $1 ORDER BY id',

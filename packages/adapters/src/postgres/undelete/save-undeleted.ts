@@ -1,4 +1,4 @@
-/** Inserts subscribers from a backup. As with lost rows, the panel's own role writes them, because an admin's trigger may run. */
+/** Inserts subscribers from a backup or the change journal. As with lost rows, the panel's own role writes them, because an admin's trigger may run. */
 import pg from 'pg';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Connections } from '../connections/connection.ts';
@@ -37,7 +37,7 @@ const insertSql = (columns: string): string => `
      WHERE (invoices.id, invoices.issued_at) = (saved_invoice.id, saved_invoice.issued_at) AND invoices.subscriber_id IS NULL
   )
   INSERT INTO audit_log (actor, action, entity, entity_id, changes)
-  SELECT $3, 'undelete', 'subscriber', id, jsonb_build_object('username', username, 'backup', $4::text) FROM inserted`;
+  SELECT $3, 'undelete', 'subscriber', id, jsonb_strip_nulls(jsonb_build_object('username', username, 'backup', $4::text)) FROM inserted`;
 
 const COUNTERS_SQL = `
   INSERT INTO fup_counters (subscriber_id, day, download_bytes, upload_bytes)
@@ -45,14 +45,18 @@ const COUNTERS_SQL = `
     FROM jsonb_each($1) AS saved, jsonb_array_elements(saved.value) AS day`;
 
 /** A deletion ends no session, and nobody has counted those that began or ended since the backup. */
-const RECOUNT_SQL = 'SELECT count(panel_count_open_sessions(id)) FROM unnest($1::integer[]) AS id';
+export const RECOUNT_SQL = 'SELECT count(panel_count_open_sessions(id)) FROM unnest($1::integer[]) AS id';
+
+/** These replace the values in `json`. */
+type Overrides = Pick<Candidate, 'service_id' | 'reseller_id' | 'password_sealed'>;
 
 export interface Saving {
-  readonly subscribers: readonly Candidate[];
-  readonly counters: BackupExport['counters'];
+  readonly subscribers: readonly (Pick<Candidate, 'json' | 'id'> & Partial<Overrides>)[];
+  /** Missing, like `backup`, if the subscribers come from the change journal. */
+  readonly counters?: BackupExport['counters'];
   readonly actor: string;
   /** The backup's name, for the audit log. */
-  readonly backup: string;
+  readonly backup?: string;
 }
 
 /**
@@ -78,15 +82,15 @@ export async function inUndeleteTransaction<Result>(
   });
 }
 
-function refuseChanged(error: unknown): never {
+export function refuseChanged(error: unknown): never {
   if (sqlState(error) !== '23505' && sqlState(error) !== '23503') throw error;
   const rule = String((error as pg.DatabaseError).constraint);
-  const sentence = `A subscriber breaks the constraint ${rule}, so nothing was changed. If somebody has just taken a name or an address, repeat the command.`;
+  const sentence = `A subscriber breaks the constraint ${rule}, so nothing was changed. If somebody has just taken a name or an address, try again.`;
   throw new Fault('ROW_CHANGED', sentence, { cause: error });
 }
 
 export async function saveUndeleted(
-  session: Session,
+  session: Pick<Session, 'query'>,
   { cluster }: Pick<Connections, 'cluster'>,
   { subscribers, counters, actor, backup }: Saving,
 ): Promise<void> {
@@ -101,16 +105,20 @@ export async function saveUndeleted(
     const own = batch.map(({ service_id, reseller_id, password_sealed: sealed }) => ({
       service_id,
       reseller_id,
-      password_sealed: sealed === null ? null : `\\x${sealed.toString('hex')}`,
+      password_sealed: sealed == null ? sealed : `\\x${sealed.toString('hex')}`,
     }));
     await session.query(sql, [`[${batch.map(({ json }) => json).join()}]`, JSON.stringify(own), actor, backup]);
   }
-  await saveCounters(session, new Set(ids), counters);
+  if (counters !== undefined) await saveCounters(session, new Set(ids), counters);
   // This comes last, because a Stop changes no subscriber who is not committed yet.
   await session.query(RECOUNT_SQL, [ids]);
 }
 
-async function saveCounters(session: Session, ids: ReadonlySet<number>, counters: Saving['counters']): Promise<void> {
+async function saveCounters(
+  session: Pick<Session, 'query'>,
+  ids: ReadonlySet<number>,
+  counters: BackupExport['counters'],
+): Promise<void> {
   let batch = '';
   const flush = async (): Promise<void> => {
     await session.query(COUNTERS_SQL, [`{${batch.slice(1)}}`]);

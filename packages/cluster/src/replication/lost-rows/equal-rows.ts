@@ -1,7 +1,8 @@
 /** Finds main's row for one that staff may have entered on both servers (docs/safety.md#duplicates). */
 import { UNIQUE_NAMES, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { CREATION_TIMES } from '@proxpanel/contracts/panel/field-groups';
 import { withMainsKeys } from './mains-keys.ts';
-import { changedColumns, CREATION_TIMES, expiryMs } from './plan-merge.ts';
+import { changedColumns, expiryMs } from './plan-merge.ts';
 import { hideSecrets, type RowTask } from './row-task.ts';
 import { keyOf, omit, pick, writableIn } from './row-values.ts';
 import { mayBeFreed } from './unique-values.ts';

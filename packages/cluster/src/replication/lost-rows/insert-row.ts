@@ -3,10 +3,10 @@ import { forkTimeOf, type RowValues } from '@proxpanel/contracts/cluster/lost-ro
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import { CREATION_TIMES } from '@proxpanel/contracts/panel/field-groups';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
 import { withMainsKeys } from './mains-keys.ts';
-import { CREATION_TIMES } from './plan-merge.ts';
 import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { isRefusal, Waiting } from './refusals.ts';
 import { isOpen, type RowTask } from './row-task.ts';

@@ -1,10 +1,11 @@
 /** Repeats a journalled change or deletion on main, and keeps what main has changed itself (docs/safety.md#conflicts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
+import { CREATION_TIMES } from '@proxpanel/contracts/panel/field-groups';
 import { withSameSale, withSameSecrets } from './equal-rows.ts';
 import { offerRenewals } from './further-renewals.ts';
 import { insertRow } from './insert-row.ts';
 import { withMainsKeys } from './mains-keys.ts';
-import { changedColumns, CREATION_TIMES, expiryMs, planMerge, type Versions } from './plan-merge.ts';
+import { changedColumns, expiryMs, planMerge, type Versions } from './plan-merge.ts';
 import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { requireChoices } from './resolve-conflicts.ts';
 import { hideSecrets, type RowTask } from './row-task.ts';

@@ -1,18 +1,6 @@
 /** Merges the changes of two servers to one row, field by field. Pure functions (docs/safety.md#conflicts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
-
-/** Each save changes these, so they say nothing about what was changed. */
-const BOOKKEEPING: ReadonlySet<string> = new Set(['updated_at', 'row_version']);
-/** An expiry was paid for one service, to one reseller. */
-const SUBSCRIPTION: readonly string[] = ['service_id', 'expires_at', 'reseller_id'];
-/** Columns that only mean something together, by table. A mix of "60 days" and "1 month" would be 60 months. */
-const GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
-  ['subscribers', SUBSCRIPTION],
-  ['services', ['expiry_value', 'expiry_unit']],
-  ['bandwidth_rules', ['from_time', 'to_time']],
-]);
-/** If one of these has changed, the id may have gone to another row. */
-export const CREATION_TIMES: readonly string[] = ['created_at', 'issued_at', 'at'];
+import { BOOKKEEPING, groupsOf, SUBSCRIPTION } from '@proxpanel/contracts/panel/field-groups';
 
 export interface Versions {
   /** Has only the columns that the old main has written. */
@@ -55,12 +43,6 @@ export function planMerge(table: string, versions: Versions): MergePlan {
     else if (touches(different)) conflicts.push({ columns });
   }
   return { taken, conflicts };
-}
-
-function groupsOf(table: string, changed: readonly string[]): (readonly string[])[] {
-  if (changed.some((name) => CREATION_TIMES.includes(name))) return [changed];
-  const group = GROUPS.get(table) ?? [];
-  return [...new Set(changed.map((name) => (group.includes(name) ? group : [name])))];
 }
 
 /** NaN: it never expires. */

@@ -10,6 +10,7 @@ import {
   type RowValues,
   type StoredRow,
 } from '@proxpanel/contracts/cluster/lost-rows';
+import { RECOVERY_FILE_KEY } from '@proxpanel/contracts/panel/undo';
 import { paymentOf } from './claimed-rows.ts';
 
 /** Only a list of an older panel has these rows. The database counts them from `radacct`, so they would count twice. */
@@ -39,7 +40,10 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
     '-- A statement does nothing if main may have its row already. The page Recovery asks about such rows.',
     ...list.gaps.map(({ sentence }) => `-- ${inComment(sentence)}`),
     `SET timezone = 'UTC';`,
-    ...['SET standard_conforming_strings = on;', 'BEGIN;', ''],
+    'SET standard_conforming_strings = on;',
+    'BEGIN;',
+    `SET LOCAL proxpanel.request_key = '${RECOVERY_FILE_KEY}';`,
+    '',
   ].join('\n');
   for (const table of tables) {
     const parentChecks = await parentChecksOf(list, table, rowsIn);

@@ -72,7 +72,7 @@ test('without a key, a write that may be saved is not repeated', async () => {
 async function importJob(): Promise<Job> {
   const file = await TempFile.from(Readable.from([Buffer.from('username\nanna')]));
   onTestFinished(() => file.close());
-  return job({}, file);
+  return job({ isLong: true }, file);
 }
 
 test('an import gets minutes on main, and takes no place of the other writes', async () => {

@@ -1,0 +1,63 @@
+/** Reads from a subscriber's journal entries what a change did, and what has happened since. Pure functions. */
+import { isDeepStrictEqual } from 'node:util';
+import type { History, JournalEntry, Row, UndoFacts } from '../mass-change-ports.ts';
+
+export const PASSWORD = 'password_sealed';
+/** The journal's word for a secret whose value it does not keep. */
+export const HIDDEN = 'changed';
+
+export const isSame = (left: unknown, right: unknown): boolean => left === right || isDeepStrictEqual(left, right);
+
+/** Returns each column's value before the first of these entries that has changed it. */
+export function valuesBefore(entries: readonly JournalEntry[]): Row {
+  return entries.reduceRight<Row>((values, { before }) => ({ ...values, ...before }), {});
+}
+
+export function valuesAfter(entries: readonly JournalEntry[]): Row {
+  return entries.reduce<Row>((values, { after }) => ({ ...values, ...after }), {});
+}
+
+/** Leaves out the undos and what they have undone, so that two mistakes can be undone one after the other. */
+export function standingEntries({ later }: History, { writers }: UndoFacts): JournalEntry[] {
+  return later.filter(({ writer }) => writers.get(writer) !== 'cancelled' && writers.get(writer) !== 'own_undo');
+}
+
+/** A column that was changed and changed back counts too, because somebody has decided on its value. */
+export function changedSince(history: History, present: Row, facts: UndoFacts): string[] {
+  const updates = standingEntries(history, facts).filter(({ after }) => after !== null);
+  const different = Object.entries(valuesBefore(history.later)).filter(
+    ([name, value]) => !isSame(value, present[name]),
+  );
+  const names = [...updates.flatMap(({ before }) => Object.keys(before ?? {})), ...different.map(([name]) => name)];
+  return [...new Set(names)].filter((name) => facts.columns.has(name));
+}
+
+/** The change has given the id to a subscriber whom it created, and who still has it. The old values would remove that one. */
+export function isReplacement({ own, present }: History): boolean {
+  return own.some(({ before }) => before === null) && present?.['created_at'] !== valuesBefore(own)['created_at'];
+}
+
+export function usernameOf({ present, own, later }: History): string {
+  const deletion = [...own, ...later].findLast(({ after }) => after === null);
+  const name = (present ?? deletion?.before)?.['username'];
+  return typeof name === 'string' ? name : '';
+}
+
+export const fieldNameOf = (column: string): string => (column === PASSWORD ? 'password' : column);
+
+/** Returns a value as the API writes it. A password, even encrypted, is never shown. */
+export function shownValue(column: string, value: unknown): unknown {
+  if (column === PASSWORD) return HIDDEN;
+  const isTime = (column === 'expires_at' || column === 'created_at') && typeof value === 'string';
+  return isTime && Number.isFinite(Date.parse(value)) ? new Date(value).toISOString() : (value ?? null);
+}
+
+/** Returns the columns of `after` in the form of the audit log: `[before, after]`. */
+export function describeChanges(before: Row, after: Row): Record<string, unknown> {
+  return Object.fromEntries(
+    Object.keys(after).map((name) => [
+      fieldNameOf(name),
+      name === PASSWORD ? HIDDEN : [shownValue(name, before[name]), shownValue(name, after[name])],
+    ]),
+  );
+}
