@@ -39,6 +39,8 @@ let apiTokens: string[];
 let recoveryCodes: string[];
 let usedCodes: string[];
 let sale: unknown;
+/** The id under which the old main has listed it. */
+let mistake: string | undefined;
 
 const bearer = (token: string) => ({ headers: { authorization: `Bearer ${token}` } });
 const sell = (on: PanelClient) =>
@@ -57,6 +59,8 @@ beforeAll(async () => {
   const { onePanel: admin } = pair;
   ({ one: main, other: secondary, otherPanel: panel } = pair);
   sale = await admin.expectOk(sell(admin));
+  await main.postgres.query("INSERT INTO subscribers (username) VALUES ('by-mistake-1'), ('by-mistake-2')");
+  mistake = (await admin.expectOk(admin.get<ReplyOf<'listMassChanges'>>('/api/subscriber-changes'))).rows[0]?.id;
   const createToken = async (name: string): Promise<string> => {
     const body = { name, scopes: ['cluster:read'], own_password: main.adminPassword };
     return (await admin.expectOk(admin.post<ReplyOf<'createToken'>>('/api/cluster/tokens', body))).token;
@@ -117,6 +121,11 @@ describe('on the new main', () => {
     expect(list.sessions.map(({ id }) => id)).toEqual(
       expect.arrayContaining([sessions.ofMain, meanwhile.begun].map(idOf)),
     );
+  });
+
+  test('a change of the old main can be undone', async () => {
+    const undone = await panel.post(`/api/subscriber-changes/${mistake}/undo`, {});
+    expect(undone.body).toMatchObject({ counts: { removed: 2 } });
   });
 
   test('an API token works, and a revoked one does not', async () => {

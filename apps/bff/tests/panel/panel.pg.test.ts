@@ -20,6 +20,9 @@ describe('second-factor', async () => {
 describe('sessions', async () => {
   await import('./sessions.suite.ts');
 });
+describe('mass-changes', async () => {
+  await import('./mass-changes.suite.ts');
+});
 // Last, because it loses main.
 describe('panel-failover', async () => {
   await import('./panel-failover.suite.ts');
