@@ -34,10 +34,17 @@ export async function writeWithReply<Result, Reply>(
   write: () => Promise<Result>,
   toReply: (result: Result) => Reply,
 ): Promise<Reply> {
+  return toReply(await withStoredReply(write, toReply));
+}
+
+/** Runs a write whose repeat gets `toReply` of its result. */
+export function withStoredReply<Result>(
+  write: () => Promise<Result>,
+  toReply: (result: Result) => unknown,
+): Promise<Result> {
   const key = pendingKey.getStore();
-  if (key === undefined) return toReply(await write());
-  const replyOf = (result: unknown): unknown => key.replyOf(toReply(result as Result));
-  return toReply(await pendingKey.run({ ...key, replyOf }, write));
+  if (key === undefined) return write();
+  return pendingKey.run({ ...key, replyOf: (result) => key.replyOf(toReply(result as Result)) }, write);
 }
 
 function replay(key: PendingKey, stored: StoredKey | null, refusal: Fault): unknown {

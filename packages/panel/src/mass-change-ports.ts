@@ -39,9 +39,11 @@ export interface History {
  *
  * - `own_undo`: an undo of this change.
  * - `cancelled`: another undo, or a change that one has undone.
+ * - `no_sale`: an import, which states the expiry that it holds to be right, or a bulk action other than a renewal.
  * - `sql`: plain SQL on several subscribers.
+ * - `recovery`: it has added changes of an old main, which may have been renewals or an undo.
  */
-export type WriterKind = 'own_undo' | 'cancelled' | 'import' | 'sql';
+export type WriterKind = 'own_undo' | 'cancelled' | 'no_sale' | 'sql' | 'recovery';
 
 export interface UndoFacts {
   /** The columns that can be written. */
@@ -51,6 +53,8 @@ export interface UndoFacts {
   readonly writers: ReadonlyMap<string, WriterKind>;
   /** By id. A deleted service maps to the one that has its name now. */
   readonly services: ReadonlyMap<unknown, Validity & { readonly id: number }>;
+  /** The subscribers who have paid an invoice since the change. */
+  readonly payerIds: ReadonlySet<number>;
   readonly resellerIds: ReadonlySet<unknown>;
 }
 

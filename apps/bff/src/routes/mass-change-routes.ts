@@ -1,4 +1,5 @@
 /** Routes for bulk actions and undo (docs/mass-changes.md#api). */
+import { withStoredReply } from '@proxpanel/panel/keyed-writes';
 import { findIdsForBulk, runBulkAction } from '@proxpanel/panel/mass-changes/bulk-action';
 import type { LargeWork } from '@proxpanel/panel/mass-changes/large-work';
 import { undoChange, type UndoDeps } from '@proxpanel/panel/mass-changes/undo-change';
@@ -16,7 +17,11 @@ export function registerMassChangeRoutes(register: Register, deps: UndoDeps & { 
     largeWork.run(actor, (onProgress) => {
       // The undo first reads the whole journal, and is running meanwhile.
       onProgress({ done: 0, total: 0 });
-      return undoChange(deps, { ...body, id: params.id, actor, onProgress });
+      // A list of lost rows has the stored reply in each row, and leaves out a key whose reply is long.
+      return withStoredReply(
+        () => undoChange(deps, { ...body, id: params.id, actor, onProgress }),
+        ({ counts }) => ({ counts, left: [], renewals: [], examples: [] }),
+      );
     }),
   );
 }

@@ -123,9 +123,11 @@ describe('on the new main', () => {
     );
   });
 
-  test('a change of the old main can be undone', async () => {
-    const undone = await panel.post(`/api/subscriber-changes/${mistake}/undo`, {});
-    expect(undone.body).toMatchObject({ counts: { removed: 2 } });
+  test('a change of the old main can be undone, and a repeat gets the counts', async () => {
+    const undo = () =>
+      panel.post(`/api/subscriber-changes/${mistake}/undo`, {}, { headers: { 'idempotency-key': 'undo 1' } });
+    expect((await undo()).body).toMatchObject({ counts: { removed: 2 }, examples: [{}, {}] });
+    expect((await undo()).body).toMatchObject({ counts: { removed: 2 }, examples: [] });
   });
 
   test('an API token works, and a revoked one does not', async () => {

@@ -22,6 +22,7 @@ const KINDS: Readonly<Record<MassChange['kind'], string>> = {
 const REASONS: Readonly<Record<LeftReason, string>> = {
   changed_since: 'somebody has made a later change',
   renewed_since: 'the subscriber has renewed since',
+  paid_since: 'the subscriber has paid an invoice since',
   deleted_since: 'the subscriber has been deleted since',
   in_use: 'the subscriber has an invoice, a session, traffic or a router login',
   secret_unknown: 'the old value was not recorded',

@@ -50,6 +50,8 @@ export const LEFT_REASONS = [
   'changed_since',
   /** Only with `add_renewals: false`. */
   'renewed_since',
+  /** The old expiry is earlier, and the subscriber has paid an invoice since. */
+  'paid_since',
   'deleted_since',
   /** The change created it, and it has an invoice, a session, traffic or a router login. */
   'in_use',

@@ -17,6 +17,28 @@ export function valuesAfter(entries: readonly JournalEntry[]): Row {
   return entries.reduce<Row>((values, { after }) => ({ ...values, ...after }), {});
 }
 
+/** Returns the columns that the change has changed, with their values before it. */
+export function oldValues(history: History, facts: UndoFacts): Row {
+  const after = valuesAfter(history.own);
+  const hidden = hiddenSecrets(history, facts);
+  return Object.fromEntries(
+    Object.entries(valuesBefore(history.own)).filter(
+      ([name, value]) => facts.columns.has(name) && (!isSame(value, after[name]) || hidden.includes(name)),
+    ),
+  );
+}
+
+export function hiddenSecrets({ own }: History, { secrets }: UndoFacts): string[] {
+  const before = valuesBefore(own);
+  return secrets.filter((name) => before[name] === HIDDEN);
+}
+
+/** Infinity: never. */
+export function expiryMs(row: Row | null): number {
+  const expiry = row?.['expires_at'];
+  return typeof expiry === 'string' ? Date.parse(expiry) : Infinity;
+}
+
 /** Leaves out the undos and what they have undone, so that two mistakes can be undone one after the other. */
 export function standingEntries({ later }: History, { writers }: UndoFacts): JournalEntry[] {
   return later.filter(({ writer }) => writers.get(writer) !== 'cancelled' && writers.get(writer) !== 'own_undo');

@@ -1,9 +1,8 @@
 /** A change has shortened an expiry, and the subscriber has renewed since. Both were paid for (docs/safety.md#undo). */
 import { countRenewals, renewedExpiry, type Calendar } from '@proxpanel/contracts/panel/renewed-expiry';
 import { givenTimeSchema } from '@proxpanel/contracts/primitives';
-import type { History, JournalEntry, Row, UndoFacts } from '../mass-change-ports.ts';
-import { changedSince, standingEntries, valuesAfter } from './history.ts';
-import { oldValues } from './plan-undo.ts';
+import type { History, JournalEntry, UndoFacts } from '../mass-change-ports.ts';
+import { changedSince, expiryMs, oldValues, standingEntries, valuesAfter } from './history.ts';
 
 export interface LaterRenewals {
   readonly count: number;
@@ -11,10 +10,12 @@ export interface LaterRenewals {
   readonly expiry: string | null;
 }
 
-const expiryMs = (row: Row | null): number => {
-  const expiry = row?.['expires_at'];
-  return typeof expiry === 'string' ? Date.parse(expiry) : Infinity;
-};
+/** The periods of the subscriber's service. */
+interface Periods {
+  /** Returns the expiry after renewals that are made at `atMs`. NaN: beyond the year 9999. */
+  add(fromMs: number, count: number, atMs: number): Promise<number>;
+  count(fromMs: number, toMs: number, madeAtMs: number): Promise<number>;
+}
 
 /** Repeats the renewals on the old expiry, each at its own time. undefined: there is nothing to offer. */
 export async function addLaterRenewals(
@@ -23,33 +24,53 @@ export async function addLaterRenewals(
   calendar: Calendar,
 ): Promise<LaterRenewals | undefined> {
   const service = facts.services.get(history.present?.['service_id']);
-  const renewals = history.later.length === 0 ? [] : findRenewals(history, facts);
-  if (service === undefined || renewals.length === 0) return undefined;
-  const renew = async (fromMs: number, atMs: number): Promise<string | null> => {
+  const entries = history.later.length === 0 ? [] : findExtensions(history, facts);
+  if (service === undefined || entries.length === 0) return undefined;
+  const periods = periodsOf(async (fromMs, atMs) => {
     const expiry = await renewedExpiry({ calendar, nowMs: () => atMs }, service, fromMs);
     return givenTimeSchema.safeParse(expiry).success ? expiry : null;
-  };
-  let count = 0;
-  let untilMs = expiryMs(oldValues(history, facts));
-  for (const { before, after, at } of renewals) {
-    const extension = { fromMs: expiryMs(before), toMs: expiryMs(after), madeAtMs: Date.parse(at) };
-    const periods = await countRenewals((atMs) => renew(atMs, atMs), extension);
-    // This was no renewal, and the offer would drop it.
-    if (periods === 0) return undefined;
-    count += periods;
-    for (let added = 0; added < periods && Number.isFinite(untilMs); added += 1)
-      untilMs = Date.parse((await renew(untilMs, extension.madeAtMs)) ?? '');
+  });
+  const oldMs = expiryMs(oldValues(history, facts));
+  const renewals: { readonly count: number; readonly atMs: number }[] = [];
+  for (const entry of entries) {
+    const atMs = Date.parse(entry.at);
+    const count = await periods.count(expiryMs(entry.before), expiryMs(entry.after), atMs);
+    // The offer would drop what is no renewal, and pay a repair twice.
+    if (count === 0 || (await isRepair(entry, count, { oldMs, periods, facts }))) return undefined;
+    renewals.push({ count, atMs });
   }
-  if (!(untilMs > expiryMs(history.present))) return undefined;
+  async function repeatFrom(startMs: number): Promise<number> {
+    let untilMs = startMs;
+    for (const { count, atMs } of renewals) untilMs = await periods.add(untilMs, count, atMs);
+    return untilMs;
+  }
+  const presentMs = expiryMs(history.present);
+  // An undo has moved the expiry too. The offer must not drop time that these renewals do not explain.
+  if (hasGap(history, entries) && presentMs > (await repeatFrom(expiryMs(valuesAfter(history.own))))) return undefined;
+  const untilMs = await repeatFrom(oldMs);
+  if (!(untilMs > presentMs)) return undefined;
+  const count = renewals.reduce((sum, renewal) => sum + renewal.count, 0);
   return { count, expiry: untilMs === Infinity ? null : new Date(untilMs).toISOString() };
 }
 
+function periodsOf(renew: (fromMs: number, atMs: number) => Promise<string | null>): Periods {
+  return {
+    async add(fromMs, count, atMs) {
+      let untilMs = fromMs;
+      for (let added = 0; added < count && Number.isFinite(untilMs); added += 1)
+        untilMs = Date.parse((await renew(untilMs, atMs)) ?? '');
+      return untilMs;
+    },
+    count: async (fromMs, toMs, madeAtMs) =>
+      Number.isFinite(fromMs) ? countRenewals((atMs) => renew(atMs, atMs), { fromMs, toMs, madeAtMs }) : 0,
+  };
+}
+
 /** Returns the later changes of the expiry, if nothing else has happened to the subscription. */
-function findRenewals(history: History, facts: UndoFacts): JournalEntry[] {
+function findExtensions(history: History, facts: UndoFacts): JournalEntry[] {
   const { present, own } = history;
   const old = oldValues(history, facts);
-  const shortened = valuesAfter(own);
-  if (present === null || !('expires_at' in old) || !(expiryMs(old) > expiryMs(shortened))) return [];
+  if (present === null || !('expires_at' in old) || !(expiryMs(old) > expiryMs(valuesAfter(own)))) return [];
   const others = [
     ...Object.keys(old).filter((name) => name !== 'reseller_id'),
     ...changedSince(history, present, facts),
@@ -58,16 +79,28 @@ function findRenewals(history: History, facts: UndoFacts): JournalEntry[] {
   const entries = standingEntries(history, facts).filter(
     ({ before, after }) => before !== null && after !== null && 'expires_at' in after,
   );
-  // The old expiry had passed anyway, so the subscriber has lost nothing.
-  if (!(expiryMs(old) > Date.parse(entries[0]?.at ?? ''))) return [];
-  const isRepair = ({ writer, after }: JournalEntry): boolean => {
-    const kind = facts.writers.get(writer);
-    // A file states the expiry that it holds to be right.
-    return kind === 'import' || (kind === 'sql' && expiryMs(after) === expiryMs(old));
-  };
-  // A gap shows that an undo has moved the expiry, perhaps by these very renewals.
+  // If the old expiry had passed anyway, the subscriber has lost nothing.
+  const hasLostTime = expiryMs(old) > Date.parse(entries[0]?.at ?? '');
+  return hasLostTime && !entries.some(({ writer }) => facts.writers.get(writer) === 'no_sale') ? entries : [];
+}
+
+/**
+ * A repair sets the old expiry, perhaps plus renewals. Renew leads to such a date only if the change has taken whole periods away, as
+ * an old file does.
+ */
+async function isRepair(
+  { writer, at, before, after }: JournalEntry,
+  count: number,
+  { oldMs, periods, facts }: { readonly oldMs: number; readonly periods: Periods; readonly facts: UndoFacts },
+): Promise<boolean> {
+  const toMs = expiryMs(after);
+  if (toMs < oldMs || toMs !== (await periods.add(oldMs, await periods.count(oldMs, toMs, 0), 0))) return false;
+  const kind = facts.writers.get(writer);
+  return kind === 'sql' || kind === 'recovery' || toMs !== (await periods.add(expiryMs(before), count, Date.parse(at)));
+}
+
+function hasGap({ own, present }: History, entries: readonly JournalEntry[]): boolean {
   const starts = [...entries.map(({ before }) => before), present];
-  const ends = [shortened, ...entries.map(({ after }) => after)];
-  const hasGap = starts.some((start, index) => expiryMs(start) !== expiryMs(ends[index] ?? null));
-  return hasGap || entries.some(isRepair) ? [] : entries;
+  const ends = [valuesAfter(own), ...entries.map(({ after }) => after)];
+  return starts.some((start, index) => expiryMs(start) !== expiryMs(ends[index] ?? null));
 }

@@ -1,8 +1,18 @@
 /** Decides what an undo does with one subscriber (docs/safety.md#undo). Pure functions. */
 import { groupsOf, SUBSCRIPTION } from '@proxpanel/contracts/panel/field-groups';
 import type { LeftReason } from '@proxpanel/contracts/panel/undo';
-import type { History, Row, UndoFacts } from '../mass-change-ports.ts';
-import { changedSince, HIDDEN, isSame, PASSWORD, standingEntries, valuesAfter, valuesBefore } from './history.ts';
+import type { History, Row, UndoFacts, WriterKind } from '../mass-change-ports.ts';
+import {
+  changedSince,
+  expiryMs,
+  HIDDEN,
+  hiddenSecrets,
+  isSame,
+  oldValues,
+  PASSWORD,
+  standingEntries,
+  valuesBefore,
+} from './history.ts';
 
 export interface Left {
   readonly reason: LeftReason;
@@ -52,71 +62,84 @@ export function planRestore(history: History, rules: UndoRules): UndoPlan {
   return { values: withNamesake(values, rules), left: isUnknown ? leave('secret_unknown', [PASSWORD]).left : [] };
 }
 
-/**
- * For a subscriber whom the change has updated.
- *
- * @param renewedTo the old expiry plus later renewals, or that the admin has declined it. undefined: there is no such offer.
- */
-export function planRevert(
-  history: History,
-  rules: UndoRules,
-  renewedTo: { readonly expiry: string | null } | 'declined' | undefined,
-): UndoPlan {
-  const { id, present, later } = history;
+/** The old expiry plus later renewals, or that the admin has declined it. undefined: there is no such offer. */
+export type RenewedTo = { readonly expiry: string | null } | 'declined' | undefined;
+
+interface Revert {
+  readonly history: History;
+  readonly present: Row;
+  readonly old: Row;
+  /** The columns that somebody has changed since. */
+  readonly since: readonly string[];
+  readonly rules: UndoRules;
+}
+
+/** For a subscriber whom the change has updated. */
+export function planRevert(history: History, rules: UndoRules, renewedTo: RenewedTo): UndoPlan {
+  const { present } = history;
   const old = oldValues(history, rules);
   const changed = Object.keys(old);
   if (changed.length === 0) return NOTHING;
   if (present === null) return leave('deleted_since', changed);
-  const since = changedSince(history, present, rules);
-
-  function planField(group: readonly string[], now: Row): UndoPlan {
-    const columns = group.filter((name) => name in old && !isSame(old[name], now[name]));
-    const values = Object.fromEntries(columns.map((name) => [name, old[name]]));
-    if (group === SUBSCRIPTION && renewedTo !== undefined) {
-      if (renewedTo === 'declined') return leave('renewed_since', [...new Set(['expires_at', ...columns])]);
-      return checked({ ...values, expires_at: renewedTo.expiry });
-    }
-    if (columns.length === 0) return NOTHING;
-    // An earlier undo has added renewals, or has chosen a service of the same name.
-    const last = later.findLast(({ before }) => group.some((name) => before !== null && name in before));
-    if (last !== undefined && rules.writers.get(last.writer) === 'own_undo') return NOTHING;
-    return group.some((name) => since.includes(name)) ? leave('changed_since', columns) : checked(values);
-  }
-
-  function checked(values: Row): UndoPlan {
-    const obstacle = findObstacle(id, values, rules);
-    return obstacle === null ? { values: withNamesake(values, rules), left: [] } : leave(obstacle, Object.keys(values));
-  }
-
-  const hidden = hiddenSecrets(history, rules);
-  const password = old[PASSWORD];
-  const isUnreadable = typeof password === 'string' && password !== HIDDEN && !rules.opens(password);
-  const lost = [...hidden, ...(isUnreadable ? [PASSWORD] : [])];
-  const groups = groupsOf('subscribers', [...new Set([...changed, ...since])]);
-  const plans = groups.map((group) =>
-    planField(group === SUBSCRIPTION ? group : group.filter((name) => !lost.includes(name)), present),
+  const revert = { history, present, old, since: changedSince(history, present, rules), rules };
+  const lostSecrets = findLostSecrets(revert);
+  const isKnown = (name: string): boolean => !lostSecrets.some(({ columns }) => columns.includes(name));
+  const plans = groupsOf('subscribers', [...new Set([...changed, ...revert.since])]).map((group) =>
+    group === SUBSCRIPTION ? planSubscription(revert, renewedTo) : planField(revert, group.filter(isKnown)),
   );
   const values = plans.reduce<Row>((all, plan) => ({ ...all, ...plan.values }), {});
-  const left = plans.flatMap((plan) => plan.left);
-  if (hidden.length > 0) left.push({ reason: 'secret_unknown', columns: hidden });
-  if (isUnreadable) left.push({ reason: 'password_unreadable', columns: [PASSWORD] });
+  const left = [...plans.flatMap((plan) => plan.left), ...lostSecrets];
   return { values: Object.keys(values).length === 0 ? null : values, left };
 }
 
-/** Returns the columns that the change has changed, with their values before it. */
-export function oldValues(history: History, facts: UndoFacts): Row {
-  const after = valuesAfter(history.own);
-  const hidden = hiddenSecrets(history, facts);
-  return Object.fromEntries(
-    Object.entries(valuesBefore(history.own)).filter(
-      ([name, value]) => facts.columns.has(name) && (!isSame(value, after[name]) || hidden.includes(name)),
-    ),
-  );
+function findLostSecrets({ history, old, rules }: Revert): Left[] {
+  const hidden = hiddenSecrets(history, rules);
+  const password = old[PASSWORD];
+  const isUnreadable = typeof password === 'string' && password !== HIDDEN && !rules.opens(password);
+  return [
+    ...(hidden.length > 0 ? leave('secret_unknown', hidden).left : []),
+    ...(isUnreadable ? leave('password_unreadable', [PASSWORD]).left : []),
+  ];
 }
 
-function hiddenSecrets({ own }: History, { secrets }: UndoFacts): string[] {
-  const before = valuesBefore(own);
-  return secrets.filter((name) => before[name] === HIDDEN);
+/** Returns the old values of those columns that do not have them. */
+function missingValues({ old, present }: Revert, group: readonly string[]): Row {
+  const columns = group.filter((name) => name in old && !isSame(old[name], present[name]));
+  return Object.fromEntries(columns.map((name) => [name, old[name]]));
+}
+
+function lastWriterOf({ history, rules }: Revert, group: readonly string[]): WriterKind | undefined {
+  const last = history.later.findLast(({ before }) => group.some((name) => before !== null && name in before));
+  return last && rules.writers.get(last.writer);
+}
+
+function planField(revert: Revert, group: readonly string[]): UndoPlan {
+  const values = missingValues(revert, group);
+  const columns = Object.keys(values);
+  // An earlier undo may have added renewals, or chosen a service of the same name.
+  if (columns.length === 0 || lastWriterOf(revert, group) === 'own_undo') return NOTHING;
+  return group.some((name) => revert.since.includes(name))
+    ? leave('changed_since', columns)
+    : unlessBlocked(revert, values);
+}
+
+function planSubscription(revert: Revert, renewedTo: RenewedTo): UndoPlan {
+  const { history, present, old, rules } = revert;
+  const values = missingValues(revert, SUBSCRIPTION);
+  if (renewedTo === 'declined') return leave('renewed_since', Object.keys({ expires_at: null, ...values }));
+  if (renewedTo !== undefined) return unlessBlocked(revert, { ...values, expires_at: renewedTo.expiry });
+  // A renewal of the old main may have led to the old expiry. Only an admin can tell that from a lost undo.
+  if ('expires_at' in old && lastWriterOf(revert, SUBSCRIPTION) === 'recovery')
+    return leave('changed_since', Object.keys({ expires_at: null, ...values }));
+  const plan = planField(revert, SUBSCRIPTION);
+  // The clerk may have seen that the expiry is right already.
+  const dropsPayment = 'expires_at' in values && expiryMs(values) < expiryMs(present) && rules.payerIds.has(history.id);
+  return plan.values !== null && dropsPayment ? leave('paid_since', Object.keys(values)) : plan;
+}
+
+function unlessBlocked({ history, rules }: Revert, values: Row): UndoPlan {
+  const obstacle = findObstacle(history.id, values, rules);
+  return obstacle === null ? { values: withNamesake(values, rules), left: [] } : leave(obstacle, Object.keys(values));
 }
 
 function findObstacle(id: number, values: Row, { isTaken, services, resellerIds }: UndoRules): LeftReason | null {

@@ -4,10 +4,10 @@ import { MAX_LISTED_LEFT, type UndoBody, type UndoExample, type UndoReply } from
 import type { AwaitCopy } from '../import-ports.ts';
 import type { History, MassChangeStore, Row, UndoTransaction, WantedRow } from '../mass-change-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
-import { createBatches, type Pacing } from './batches.ts';
+import { createBatches, mapInTurns, type Pacing } from './batches.ts';
 import { isReplacement, valuesBefore } from './history.ts';
 import { addLaterRenewals } from './later-renewals.ts';
-import { planRemoval, planRestore, planRevert, type UndoPlan, type UndoRules } from './plan-undo.ts';
+import { planRemoval, planRestore, planRevert, type RenewedTo, type UndoPlan, type UndoRules } from './plan-undo.ts';
 import { UndoReport } from './undo-report.ts';
 
 const UNIQUE_COLUMNS = ['username', 'fixed_ip'] as const;
@@ -70,9 +70,10 @@ async function planRemovals(run: Run, ids: readonly number[]): Promise<WantedRow
 async function planReverts(run: Run, ids: readonly number[], addsRenewals: boolean): Promise<WantedRow[]> {
   const histories = await run.transaction.readHistories(ids, 'update');
   const rules = await rulesFor(run, histories);
-  const offers = new Map<number, Parameters<typeof planRevert>[2]>();
-  for (const history of histories) {
-    const renewals = await addLaterRenewals(history, rules, run.transaction.calendar);
+  const offers = new Map<number, RenewedTo>();
+  const counted = await mapInTurns(histories, (history) => addLaterRenewals(history, rules, run.transaction.calendar));
+  for (const [index, history] of histories.entries()) {
+    const renewals = counted[index];
     if (renewals === undefined) continue;
     run.report.addRenewals(history, renewals);
     offers.set(history.id, addsRenewals ? renewals : 'declined');
@@ -91,14 +92,14 @@ async function planRestores(run: Run, ids: readonly number[]): Promise<WantedRow
 }
 
 /** Reports a batch, and returns the rows to write. */
-function settle(
+async function settle(
   { report, released }: Run,
   act: UndoExample['act'],
   histories: readonly History[],
   planOf: (history: History) => UndoPlan,
-): WantedRow[] {
+): Promise<WantedRow[]> {
   // All are planned first, because one statement cannot pass a name from one row to another.
-  const planned = histories.map((history) => ({ history, plan: planOf(history) }));
+  const planned = await mapInTurns(histories, (history) => ({ history, plan: planOf(history) }));
   return planned.flatMap(({ history, plan }) => {
     report.add(act, history, plan);
     const { values } = plan;

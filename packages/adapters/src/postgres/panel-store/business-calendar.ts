@@ -1,9 +1,8 @@
 /** Days and months in the business time zone (docs/settings.md#time-zone). PostgreSQL calculates them, as it does for RADIUS. */
 import { sql, type RawBuilder, type SqlBool } from 'kysely';
 import type { DayRange } from '@proxpanel/contracts/panel/day-range';
-import type { Calendar } from '@proxpanel/contracts/panel/renewed-expiry';
 import type { DatabasePool } from '../connections/pool.ts';
-import { onlyRow, type Session } from '../connections/session.ts';
+import { onlyRow } from '../connections/session.ts';
 import type { BusinessCalendar } from '@proxpanel/panel/ports';
 
 /** Before the migration, the views use the zone of the session. */
@@ -49,15 +48,6 @@ export function addPeriodSql(time: string, count: string, unit: string, business
 
 const ADD_SQL = `SELECT ${addPeriodSql('$2::timestamptz', '$3::text', '$4::text', '$1::text')} AS at`;
 
-export function calendarIn(session: Pick<Session, 'query'>, zone: string): Calendar {
-  return {
-    async add(atMs, count, unit) {
-      return onlyRow(await session.query<{ at: string }>(ADD_SQL, [zone, new Date(atMs).toISOString(), count, unit]))
-        .at;
-    },
-  };
-}
-
 export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
   const timeOf = async (text: string, values: string[]): Promise<string> =>
     onlyRow(await panel.query<{ at: string }>(text, values)).at;
@@ -65,6 +55,7 @@ export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
     startOfDay: async (atMs) => timeOf(START_OF_DAY_SQL, [await readTimeZone(panel), new Date(atMs).toISOString()]),
     toUtc: async (localTime) =>
       timeOf('SELECT $2::timestamp AT TIME ZONE $1 AS at', [await readTimeZone(panel), localTime]),
-    add: async (atMs, count, unit) => calendarIn(panel, await readTimeZone(panel)).add(atMs, count, unit),
+    add: async (atMs, count, unit) =>
+      timeOf(ADD_SQL, [await readTimeZone(panel), new Date(atMs).toISOString(), String(count), unit]),
   };
 }

@@ -15,13 +15,14 @@ export const IS_RECENT_AUDIT = `at > now() - interval '${String(UNDO_DAYS + 1)} 
 export interface AuditedWriter {
   readonly writer: string;
   readonly action: 'import' | 'bulk' | 'undo';
+  readonly is_renewal: boolean;
   readonly at: string;
   /** Of an undo: the transaction that it has undone. */
   readonly target: string | null;
 }
 
 const WRITERS_SQL = `
-  SELECT xmin::text AS writer, action, at,
+  SELECT xmin::text AS writer, action, at, changes @> '{"action": "renew"}' AS is_renewal,
          (SELECT xid::xid::text FROM cluster_journal WHERE id = (changes ->> 'change_id')::uuid) AS target
     FROM audit_log WHERE ${IS_MASS_CHANGE} AND ${IS_RECENT_AUDIT} ORDER BY id DESC`;
 

@@ -18,6 +18,9 @@ export const SCAN_LIMIT = { timeoutMs: 120_000 } as const;
 const CURSOR = 'changes';
 const lsnSchema = z.string().regex(/^[0-9A-F]{1,8}\/[0-9A-F]{1,8}$/);
 
+/** A condition on a journal entry. A list that was read from the WAL leaves no origins, but only audit entries. */
+export const IS_RECOVERY = `(origin IS NOT NULL OR request_key IS NOT DISTINCT FROM '${RECOVERY_FILE_KEY}')`;
+
 export interface FoundChange extends Pick<MassChange, 'id' | 'at' | 'kind' | 'actor'> {
   readonly xid: string;
   /** The 32 bits of `xid` that an audit row has. */
@@ -37,7 +40,7 @@ const CHANGES_SQL = `
   written AS (
     SELECT xid, xid::xid::text AS writer, min(id::text COLLATE "C") AS id, min(at) AS at, min(lsn) AS lsn, min(row_id) < max(row_id) AS is_many
       FROM cluster_journal WHERE table_name = 'subscribers' AND ($3::xid8 IS NULL OR xid = $3) GROUP BY xid
-    HAVING bool_and(origin IS NULL AND request_key IS DISTINCT FROM '${RECOVERY_FILE_KEY}'))
+    HAVING NOT bool_or(${IS_RECOVERY}))
   SELECT xid::text, writer, id, at, lsn::text, actor, coalesce(action, 'sql') AS kind
     FROM written LEFT JOIN audited USING (writer)
    WHERE (is_many OR action IS NOT NULL) AND is_recovery IS NOT TRUE AND writer <> ALL ($1)

@@ -3,7 +3,14 @@ import { z } from 'zod';
 import { Fault } from '@proxpanel/contracts/fault';
 import { UNDO_DAYS } from '@proxpanel/contracts/panel/undo';
 import type { UndoTransaction } from '@proxpanel/panel/mass-change-ports';
-import { findChange, readMigrationWriters, SCAN_LIMIT, type FoundChange, type Pools } from './find-changes.ts';
+import {
+  findChange,
+  IS_RECOVERY,
+  readMigrationWriters,
+  SCAN_LIMIT,
+  type FoundChange,
+  type Pools,
+} from './find-changes.ts';
 import type { Query } from './transaction.ts';
 
 export interface ReadChange extends FoundChange, Pick<UndoTransaction, 'ids'> {
@@ -13,8 +20,9 @@ export interface ReadChange extends FoundChange, Pick<UndoTransaction, 'ids'> {
   readonly usedAfter: string;
   /** Those of them that have had a session. */
   readonly withSessions: ReadonlySet<number>;
-  /** The later transactions that have changed several subscribers. */
-  readonly laterLargeWriters: readonly string[];
+  readonly payerIds: ReadonlySet<number>;
+  /** The later transactions of Recovery, and those that have changed several subscribers. */
+  readonly laterWriters: readonly { readonly writer: string; readonly is_recovery: boolean }[];
   readonly deletedServices: readonly { readonly id: number; readonly name: string }[];
 }
 
@@ -40,9 +48,13 @@ const SESSIONS_SQL = `
             WHERE table_name = 'subscribers' AND xid = $1 AND old_values IS NULL)
      AND coalesce(acctstoptime, 'infinity') > $2`;
 
-const LARGE_WRITERS_SQL = `
-  SELECT xid::xid::text AS writer FROM cluster_journal WHERE table_name = 'subscribers' AND lsn > $1
-   GROUP BY xid HAVING min(row_id) < max(row_id)`;
+const LATER_WRITERS_SQL = `
+  SELECT xid::xid::text AS writer, bool_or(${IS_RECOVERY}) AS is_recovery FROM cluster_journal
+   WHERE table_name = 'subscribers' AND lsn > $1 GROUP BY xid HAVING min(row_id) < max(row_id) OR bool_or(${IS_RECOVERY})`;
+
+const PAYERS_SQL = `
+  SELECT DISTINCT subscriber_id AS id FROM cluster_journal JOIN invoices ON invoices.id = row_id
+   WHERE table_name = 'invoices' AND lsn > $1 AND xid <> $2 AND new_values ->> 'status' = 'paid' AND status = 'paid'`;
 
 const DELETED_SERVICES_SQL = `
   SELECT row_id AS id, old_values ->> 'name' AS name FROM cluster_journal
@@ -61,6 +73,12 @@ async function* fetchAll<Row extends object>(
     yield rows;
   }
   await query('CLOSE pieces');
+}
+
+async function readIds(query: Query, sql: string, values: readonly unknown[]): Promise<Set<number>> {
+  const ids = new Set<number>();
+  for await (const rows of fetchAll<{ id: number }>(query, sql, values)) for (const { id } of rows) ids.add(id);
+  return ids;
 }
 
 /** Faults: NOT_FOUND, DATABASE_DOWN. */
@@ -100,14 +118,9 @@ async function readDetails(query: Query, change: FoundChange): Promise<ReadChang
   }
   // An undo has brought its subscribers back with their invoices and sessions. These must not keep it from being undone.
   const usedAfter = change.kind === 'undo' ? change.at : '-infinity';
-  const withSessions = new Set<number>();
-  if (hasInserts) {
-    for await (const rows of fetchAll<{ id: number }>(query, SESSIONS_SQL, [change.xid, usedAfter]))
-      for (const { id } of rows) withSessions.add(id);
-  }
-  const laterLargeWriters = (await query<{ writer: string }>(LARGE_WRITERS_SQL, [change.lsn])).map(
-    ({ writer }) => writer,
-  );
+  const withSessions = hasInserts ? await readIds(query, SESSIONS_SQL, [change.xid, usedAfter]) : new Set<number>();
+  const payerIds = await readIds(query, PAYERS_SQL, [change.lsn, change.xid]);
+  const laterWriters = await query<ReadChange['laterWriters'][number]>(LATER_WRITERS_SQL, [change.lsn]);
   const deletedServices = await query<{ id: number; name: string }>(DELETED_SERVICES_SQL);
-  return { ...change, ids, invoiceIds, usedAfter, withSessions, laterLargeWriters, deletedServices };
+  return { ...change, ids, invoiceIds, usedAfter, withSessions, payerIds, laterWriters, deletedServices };
 }

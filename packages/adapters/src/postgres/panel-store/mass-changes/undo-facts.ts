@@ -22,16 +22,19 @@ export async function readUndoFacts(query: Query, change: ReadChange): Promise<U
     secrets: columns.filter(isSecretColumn),
     writers: await readWriters(query, change),
     services: await readServices(query, change),
+    payerIds: change.payerIds,
     resellerIds: new Set(resellers.map(({ id }) => id)),
   };
 }
 
 async function readWriters(query: Query, change: ReadChange): Promise<UndoFacts['writers']> {
-  const kinds = new Map<string, WriterKind>(change.laterLargeWriters.map((writer) => [writer, 'sql']));
+  const kinds = new Map<string, WriterKind>(
+    change.laterWriters.map((each) => [each.writer, each.is_recovery ? 'recovery' : 'sql']),
+  );
   const audited = await readAuditedWriters(query);
-  for (const { writer, action } of audited) {
-    if (action === 'bulk') kinds.delete(writer);
-    else kinds.set(writer, action === 'import' ? 'import' : 'cancelled');
+  for (const { writer, action, is_renewal: isRenewal } of audited) {
+    if (isRenewal) kinds.delete(writer);
+    else kinds.set(writer, action === 'undo' ? 'cancelled' : 'no_sale');
   }
   for (const { target } of audited) if (target !== null) kinds.set(target, 'cancelled');
   for (const { writer, target } of audited) if (target === change.writer) kinds.set(writer, 'own_undo');

@@ -259,6 +259,45 @@ describe('a shortened expiry', () => {
     expect(await annasExpiry()).toBe(expiry);
   });
 
+  test('gets no renewal after a repair by a bulk action, by hand or by Recovery', async () => {
+    const EXPIRE = 'UPDATE subscribers SET expires_at = now() WHERE id IN (1, 4)';
+    const setTo = (month: string) => `UPDATE subscribers SET expires_at = '2090-${month}-25T11:00Z' WHERE id = 1`;
+    await sql(
+      "UPDATE radius_settings SET time_zone = 'UTC'; UPDATE services SET expiry_value = 1, expiry_unit = 'year'",
+    );
+    const expired = await mistake(EXPIRE);
+    await sql("UPDATE subscribers SET expires_at = '2091-03-25T11:00Z' WHERE id = 1");
+    expect(leftOf(await undo(expired))).toEqual(['anna changed_since expires_at']);
+    await sql(`${setTo('03')}; UPDATE services SET expiry_unit = 'month'`);
+    const shortened = await mistake(SHORTEN);
+    await bulk({ action: 'add_days', days: 30, ids: [1] });
+    expect((await undo(shortened)).renewals).toEqual([]);
+    await sql(setTo('03'));
+    const recovered = await mistake(SHORTEN);
+    await sql(`SET LOCAL proxpanel.request_key = 'recovery'; ${setTo('03')}`);
+    expect(leftOf(await undo(recovered))).toEqual(['anna changed_since expires_at']);
+  });
+
+  test('comes back with all renewals after the same mistake was made twice', async () => {
+    const first = await mistake(SHORTEN);
+    await renewAnna();
+    const second = await mistake(`${SHORTEN}; ${AS_IMPORT}`);
+    await renewAnna();
+    await undo(second);
+    await undo(first);
+    expect(await annasExpiry()).toBe('2090-05-25T10:00:00.000Z');
+  });
+
+  test('an extension stays for those who have paid an invoice since', async () => {
+    await sql(
+      "INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor, status) VALUES (1, 'anna', 5, 'open'), (4, 'sami', 5, 'paid')",
+    );
+    await bulk({ action: 'add_days', days: 30, ids: [1, 4] });
+    const id = await newest();
+    await sql("UPDATE invoices SET status = 'paid'");
+    expect(leftOf(await undo(id))).toEqual(['anna paid_since expires_at']);
+  });
+
   test('an extension that a renewal has followed stays', async () => {
     await bulk({ action: 'add_days', days: 300, ids: [1] });
     const id = await newest();
@@ -269,16 +308,17 @@ describe('a shortened expiry', () => {
 
 describe('deleted subscribers', () => {
   test('come back with id, password, invoices and open sessions, and that can be undone', async () => {
-    await sql(`INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) VALUES (1, 'anna', 5), (2, 'omar', 6);
+    await sql(`INSERT INTO invoices (subscriber_id, subscriber_name, amount_minor) VALUES (1, 'anna', 5), (3, 'lina', 6);
                ${session('omar', 'NULL')}; ${session('anna', 'now()')}`);
     const before = await rows();
     const id = await mistake("UPDATE subscribers SET note = 'x'; DELETE FROM subscribers");
     expect((await undo(id)).counts).toEqual({ ...NONE, restored: 4 });
     expect(await rows()).toEqual(before);
-    expect(await sql('SELECT subscriber_id AS id FROM invoices ORDER BY 1')).toEqual([{ id: 1 }, { id: 2 }]);
+    expect(await sql('SELECT subscriber_id AS id FROM invoices ORDER BY 1')).toEqual([{ id: 1 }, { id: 3 }]);
     expect((await undo(id)).counts).toEqual({ ...NONE, unchanged: 4 });
+    await sql("UPDATE invoices SET status = 'paid' WHERE subscriber_id = 3");
     const redone = await undo(await newest());
-    expect([redone.counts.removed, ...leftOf(redone)]).toEqual([3, 'omar in_use']);
+    expect([redone.counts.removed, ...leftOf(redone)]).toEqual([2, 'omar in_use', 'lina in_use']);
   });
 
   test('stay away if their name or address is taken, or somebody has deleted them again', async () => {

@@ -9,8 +9,9 @@ import type {
   UndoTransaction,
   WantedRow,
 } from '@proxpanel/panel/mass-change-ports';
+import { mapInTurns } from '@proxpanel/panel/mass-changes/batches';
 import { RECOUNT_SQL, saveUndeleted, type Saving } from '../../undelete/save-undeleted.ts';
-import { calendarIn } from '../business-calendar.ts';
+import { createBatchedCalendar } from './batched-calendar.ts';
 import type { Pools } from './find-changes.ts';
 import type { ReadChange } from './read-change.ts';
 import { removeSubscribers, type MassTransaction, type Query } from './transaction.ts';
@@ -75,11 +76,14 @@ export async function openUndo(
   return {
     ids: change.ids,
     facts: await readUndoFacts(query, change),
-    calendar: calendarIn({ query }, timeZone),
+    calendar: createBatchedCalendar(query, timeZone),
     readHistories: (ids, lock) => readHistories(query, change, ids, isPreview ? '' : LOCKS[lock]),
     async findInUse(ids) {
       const found = await query<{ id: number }>(IN_USE_SQL, [ids, change.usedAfter]);
-      return new Set([...found.map(({ id }) => id), ...ids.filter((id) => change.withSessions.has(id))]);
+      return new Set([
+        ...found.map(({ id }) => id),
+        ...ids.filter((id) => change.withSessions.has(id) || change.payerIds.has(id)),
+      ]);
     },
     findHolders: (rows) =>
       query<Holder>(
@@ -109,7 +113,7 @@ async function readHistories(
   type Stored = Pick<JournalEntry, 'writer' | 'at'> & Record<'before' | 'after', string | null> & { id: number };
   const stored = Map.groupBy(await query<Stored>(ENTRIES_SQL, [ids, change.lsn]), ({ id }) => id);
   const isOwn = ({ writer }: JournalEntry): boolean => writer === change.writer;
-  return ids.map((id) => {
+  return mapInTurns(ids, (id) => {
     const entries = (stored.get(id) ?? []).map(({ writer, at, before, after }) => ({
       writer,
       at,
