@@ -24,6 +24,9 @@ const COLUMNS_SQL = `
    WHERE attrelid = 'subscribers'::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
      AND attname <> 'open_sessions' AND $1::jsonb -> 'row' ? attname`;
 
+/** Just after a deletion, the statistics know of no detached invoice. With a plain condition, each batch would read them all. */
+export const ifDetachedSql = (value: string): string => `CASE WHEN invoices.subscriber_id IS NULL THEN ${value} END`;
+
 const insertSql = (columns: string): string => `
   WITH items AS (
     SELECT item, (item -> 'row') || own AS saved, (item -> 'row' ->> 'id')::integer AS owner
@@ -34,7 +37,7 @@ const insertSql = (columns: string): string => `
     RETURNING id, username
   ), attached AS (
     UPDATE invoices SET subscriber_id = owner FROM items, ${SAVED_INVOICES_SQL}
-     WHERE (invoices.id, invoices.issued_at) = (saved_invoice.id, saved_invoice.issued_at) AND invoices.subscriber_id IS NULL
+     WHERE invoices.id = saved_invoice.id AND ${ifDetachedSql('invoices.issued_at')} = saved_invoice.issued_at
   )
   INSERT INTO audit_log (actor, action, entity, entity_id, changes)
   SELECT $3, 'undelete', 'subscriber', id, jsonb_strip_nulls(jsonb_build_object('username', username, 'backup', $4::text)) FROM inserted`;

@@ -10,7 +10,7 @@ import type {
   WantedRow,
 } from '@proxpanel/panel/mass-change-ports';
 import { mapInTurns } from '@proxpanel/panel/mass-changes/batches';
-import { RECOUNT_SQL, saveUndeleted, type Saving } from '../../undelete/save-undeleted.ts';
+import { ifDetachedSql, RECOUNT_SQL, saveUndeleted, type Saving } from '../../undelete/save-undeleted.ts';
 import { createBatchedCalendar } from './batched-calendar.ts';
 import type { Pools } from './find-changes.ts';
 import type { ReadChange } from './read-change.ts';
@@ -48,7 +48,7 @@ const revertSql = (columns: string): string => `
 
 const REATTACH_SQL = `
   UPDATE invoices SET subscriber_id = owner FROM json_to_recordset($1) AS detached (id bigint, owner integer)
-   WHERE invoices.id = detached.id AND subscriber_id IS NULL`;
+   WHERE invoices.id = detached.id AND ${ifDetachedSql('invoices.id')} = detached.id`;
 
 const INVOICES_SQL = 'SELECT id, issued_at FROM invoices WHERE id = ANY ($1::bigint[])';
 
