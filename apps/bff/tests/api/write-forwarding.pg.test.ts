@@ -56,6 +56,12 @@ test('an import is forwarded with its file and its options', async () => {
   expect(report).toMatchObject({ outcome: 'checked', preview: [{ username: 'imported' }] });
 });
 
+test('a bulk action is forwarded with more ids than an ordinary body may have', async () => {
+  const ids = Array.from({ length: 60_000 }, (_, index) => 1_000_000 + index);
+  const reply = await onSecondary.post(`${SUBSCRIBERS}/bulk`, { action: 'enable', ids });
+  expect(reply.body).toMatchObject({ counts: { changed: 0, missing: ids.length } });
+});
+
 test('main refuses a caller that no member has sealed', async () => {
   const headers = { 'x-cluster-caller': '2 {"address":"127.0.0.9"}' };
   expectRefusal(await onMain.post(SUBSCRIBERS, { username: 'unsealed' }, { headers }), 'NOT_SIGNED_IN');

@@ -161,6 +161,7 @@ test('no other file writes a command for an admin', () => {
     'packages/cli/src/commands/restore-notes.ts',
     'packages/cli/src/commands/seed.ts',
     'packages/cli/src/commands/tokens.ts',
+    'packages/cli/src/commands/undo.ts',
     'packages/cli/src/https/switch-https.ts',
     'packages/adapters/src/radius/render-configuration.ts',
     // Only for units that systemd itself has named.

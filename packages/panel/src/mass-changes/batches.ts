@@ -6,7 +6,7 @@ import type { AwaitCopy } from '../import-ports.ts';
 import { nextTurn } from '../next-turn.ts';
 
 /** A deletion also deletes a row of traffic for each day, and detaches the invoices. */
-const BATCH_ROWS = { update: 1_000, delete: 100 } as const;
+const BATCH_ROWS = { update: 500, delete: 100 } as const;
 
 const ROWS_PER_TURN = 100;
 

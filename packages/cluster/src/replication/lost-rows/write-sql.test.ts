@@ -47,7 +47,7 @@ async function linesOf(...rows: LostRow[]): Promise<string[]> {
   for await (const piece of asSql(list, [table], rowsIn)) text += piece;
   const lines = text.split('\n');
   return lines.slice(
-    lines.indexOf('BEGIN;') + 1,
+    lines.indexOf('BEGIN;') + 2,
     lines.findIndex((line) => line.includes('setval')),
   );
 }
@@ -104,6 +104,7 @@ test('the file says what is missing, and lets main count on after the new rows',
     '-- 3 newer changes are missing.',
     `SET timezone = 'UTC';`,
     ...['SET standard_conforming_strings = on;', 'BEGIN;'],
+    "SET LOCAL proxpanel.request_key = 'recovery';",
     expect.stringMatching(/^INSERT INTO public.users /),
     `SELECT setval(pg_get_serial_sequence('public.users', 'id'), greatest((SELECT max("id") FROM public.users), ` +
       `pg_sequence_last_value(pg_get_serial_sequence('public.users', 'id')::regclass), 1));`,

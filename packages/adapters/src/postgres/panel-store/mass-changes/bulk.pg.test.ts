@@ -4,8 +4,8 @@ import { ADMIN, ALL, SHOP, useMassChanges } from '../../testing/mass-changes.ts'
 
 const { bulk, column, database, deps, racing, sql } = useMassChanges();
 const NONE = { changed: 0, unchanged: 0, never_expires: 0, without_service: 0, missing: 0 };
-const MANY = "INSERT INTO subscribers (username) SELECT 'user-' || n FROM generate_series(1, 1996) AS n";
-const MANY_IDS = Array.from({ length: 2_000 }, (_, index) => index + 1);
+const MANY = "INSERT INTO subscribers (username) SELECT 'user-' || n FROM generate_series(1, 996) AS n";
+const MANY_IDS = Array.from({ length: 1_000 }, (_, index) => index + 1);
 
 test('adds business days to the stored expiry, also a past one, and leaves "never" alone', async () => {
   await sql("UPDATE subscribers SET expires_at = '9999-12-31T00:00Z' WHERE id = 4");
@@ -108,7 +108,7 @@ test('reports its progress, and saves nothing if the role ends after the first b
     done.push(progress.done),
   );
   await expect(running).rejects.toMatchObject({ code: 'READ_ONLY' });
-  expect(done).toEqual([0, 1_000]);
+  expect(done).toEqual([0, 500]);
   expect(await sql('SELECT FROM subscribers WHERE NOT is_active')).toEqual([]);
 });
 
