@@ -160,6 +160,11 @@ test('the export is imported without a change, and its other columns are named',
   });
 });
 
+test("an import by API logs no warning of Node's", async () => {
+  await importByApi(admin, 'username\nquiet', 'dry_run=true');
+  expect(server.bff.readLog()).not.toContain('MaxListenersExceededWarning');
+});
+
 test('a refusal comes before the reply begins, and a misspelt option imports nothing', async () => {
   expect((await sendImport(admin, '')).status).toBe(400);
   expect((await sendImport(admin, 'username\ntypo', 'dryrun=true')).status).toBe(400);

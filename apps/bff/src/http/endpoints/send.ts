@@ -16,6 +16,8 @@ type ReplyTo = Pick<VerifiedPeer, 'jti' | 'secret'>;
 const REPLY_HEADER = 'X-Cluster-Reply';
 /** The key in Express's `response.locals` for the values that sign the reply. */
 const REPLY_TO = 'replyTo';
+/** How many listeners for `close` Node's `pipeline` adds to a response. */
+const PIPELINE_LISTENERS = 7;
 
 /** Makes sure that the reply is signed for this caller, even if the reply is an error. */
 export function signRepliesFor(response: Response, replyTo: ReplyTo): void {
@@ -64,6 +66,8 @@ export async function beginStream({ chunks, contentType, headers }: StreamReply)
 export async function sendStream(response: Response, reply: StreamReply): Promise<void> {
   for (const [name, value] of Object.entries(reply.headers)) response.setHeader(name, value);
   response.setHeader('Content-Type', reply.contentType);
+  // With the listeners of the access log, the connection, the signal and an upload's file, Node would warn of a leak.
+  response.setMaxListeners(response.getMaxListeners() + PIPELINE_LISTENERS);
   try {
     await pipeline(Readable.from(reply.chunks), response);
   } catch (error) {
