@@ -41,7 +41,7 @@ export function addImportCommand(program: Command): Command {
     .option('--accept-suspicious', 'store suspicious values as they are written, and warn of them')
     .option(
       '--column <field=column>',
-      `a heading, a number, or 0 for none; fields: ${IMPORT_FIELDS.join(', ')}`,
+      `a heading, a number, or 0 for none; several for the note; fields: ${IMPORT_FIELDS.join(', ')}`,
       addColumn,
     )
     .option('--encoding <name>', 'for a file that is not Unicode, such as windows-1256')
@@ -55,7 +55,9 @@ function addColumn(text: string, before: ImportFlags['column']): ImportFlags['co
   const field = IMPORT_FIELDS.find((each) => each === name.trim().toLowerCase());
   if (field === undefined)
     throw new InvalidArgumentError(`Write FIELD=COLUMN, with one of: ${IMPORT_FIELDS.join(', ')}.`);
-  return { ...before, [`${field}_column`]: column };
+  const earlier = field === 'note' ? before?.['note_column'] : undefined;
+  const isAdded = earlier !== undefined && earlier !== '0' && column !== '0';
+  return { ...before, [`${field}_column`]: isAdded ? `${earlier},${column}` : column };
 }
 
 /** Returns the exit code: 1 if the file has errors or a question is open. */

@@ -42,6 +42,7 @@ export const importQuerySchema = z
     expires_at_column: columnSchema,
     is_active_column: columnSchema,
     fixed_ip_column: columnSchema,
+    /** Also several, separated by commas. */
     note_column: columnSchema,
   })
   // A misspelt `dry_run` must not import.

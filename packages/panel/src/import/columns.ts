@@ -88,8 +88,9 @@ export function guessedFieldOf(heading: string): ImportField | undefined {
 export function fieldsNamedBy(cells: readonly string[], options: ImportOptions): ImportField[] {
   const keys = cells.map(keyOf).filter((key) => /\p{L}/u.test(key));
   return IMPORT_FIELDS.filter((field) => {
-    const chosen = keyOf(options[`${field}_column`] ?? '');
-    return keys.some((key) => key === chosen || FIELD_BY_HEADING.get(key) === field);
+    const chosen = options[`${field}_column`] ?? '';
+    const chosenKeys = [keyOf(chosen), ...(field === 'note' ? keysOf(chosen) : [])];
+    return keys.some((key) => chosenKeys.includes(key) || FIELD_BY_HEADING.get(key) === field);
   });
 }
 
@@ -107,33 +108,48 @@ export function mapColumns(headings: readonly string[], options: ImportOptions, 
   });
   const taken = new Map<Columns[number], ImportField>();
   for (const field of IMPORT_FIELDS) {
-    const chosen = options[`${field}_column`] ?? '0';
-    if (chosen === '0') continue;
-    const column = /^\d+$/.test(chosen)
-      ? columns[Number(chosen) - 1]
-      : (columns.find(({ name }) => exactKeyOf(name) === exactKeyOf(chosen)) ??
-        columns.find(({ name }) => keyOf(name) === keyOf(chosen)));
-    const details = { field: `${field}_column` };
-    if (column === undefined) {
-      const sentence = `"${chosen}" is neither a heading of the file nor a column number from 1 to ${String(columns.length)}.`;
-      throw new Fault('INVALID_REQUEST', sentence, details);
+    for (const chosen of choicesOf(field, options, columns)) {
+      const column = findColumn(columns, chosen);
+      const details = { field: `${field}_column` };
+      if (column === undefined) {
+        const sentence = `"${chosen}" is neither a heading of the file nor a column number from 1 to ${String(columns.length)}.`;
+        throw new Fault('INVALID_REQUEST', sentence, details);
+      }
+      const other = taken.get(column);
+      if (other !== undefined && other !== field)
+        throw new Fault('INVALID_REQUEST', `"${chosen}" was chosen for both ${other} and ${field}.`, details);
+      taken.set(column, field);
+      column.field = field;
     }
-    const other = taken.get(column);
-    if (other !== undefined)
-      throw new Fault('INVALID_REQUEST', `"${chosen}" was chosen for both ${other} and ${field}.`, details);
-    taken.set(column, field);
-    column.field = field;
   }
   return columns;
 }
 
-/** @throws AmbiguousFile if no column has the user names, or several have the same field. */
-export function requireClearMapping(columns: Columns): void {
+/** Only the note takes a list. A heading may have a comma itself, so the whole text is tried first. */
+function choicesOf(field: ImportField, options: ImportOptions, columns: Columns): string[] {
+  const chosen = options[`${field}_column`] ?? '0';
+  if (chosen === '0') return [];
+  const isOneHeading = findColumn(columns, chosen)?.name.includes(',') === true;
+  if (field !== 'note' || isOneHeading) return [chosen];
+  const parts = chosen.split(',').map((part) => part.trim());
+  return parts.includes('') ? [chosen] : parts;
+}
+
+function findColumn(columns: Columns, chosen: string): Columns[number] | undefined {
+  if (/^\d+$/.test(chosen)) return columns[Number(chosen) - 1];
+  return (
+    columns.find(({ name }) => exactKeyOf(name) === exactKeyOf(chosen)) ??
+    columns.find(({ name }) => keyOf(name) === keyOf(chosen))
+  );
+}
+
+/** @throws AmbiguousFile if no column has the user names, or several have the same field without being chosen. */
+export function requireClearMapping(columns: Columns, options: Partial<ImportOptions>): void {
   const all = columns.map(({ name }, index) => ({ value: String(index + 1), example: name }));
   for (const field of IMPORT_FIELDS) {
     const option = `${field}_column` as const;
     const choices = all.filter((_, index) => columns[index]?.field === field);
-    if (choices.length > 1)
+    if (choices.length > 1 && options[option] === undefined)
       throw new AmbiguousFile({ ...say('These columns mean the same. Which one is imported?'), option, choices });
     if (choices.length === 0 && field === 'username')
       throw new AmbiguousFile({ ...say('Which column has the user names?'), option, choices: all });

@@ -40,13 +40,15 @@ export function createFileParser(read: ReadBytes, options: ParserOptions): FileP
     },
     async scan(catalog) {
       const { table, columns, unfit } = await open();
-      const { total, warning, ...format } = await scanTable(table, columns, options, catalog.nowMs);
+      const { total, warning, addressWarnings, ...format } = await scanTable(table, columns, options, catalog.nowMs);
       batches = inBatches(
         table,
         createRowReader(columns, catalog, { ...format, source: table.source, unfit }, options),
       );
       // A router's properties are known, so their reading is no news.
       const warnings = table.source === 'csv' ? columnWarnings(columns, options, unfit) : [];
+      if (table.source === 'csv')
+        warnings.push(...addressWarnings.map((each) => ({ field: 'fixed_ip' as const, ...each })));
       if (warning !== undefined) warnings.push({ field: 'expires_at', ...warning });
       return {
         total,

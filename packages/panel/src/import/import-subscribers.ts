@@ -90,7 +90,7 @@ async function run(
   const header = await parser.readHeader();
   report.header_row = header.row;
   report.columns = header.columns;
-  requireClearMapping(report.columns);
+  requireClearMapping(report.columns, options);
   const catalog = await imports.readCatalog(owner);
   const ownerId = owner === null ? null : catalog.resellers[0]?.id;
   if (ownerId === undefined) throw new Fault('NOT_FOUND', 'There is no such reseller.');

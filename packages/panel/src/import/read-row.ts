@@ -16,6 +16,7 @@ import type { ImportCatalog, ImportedValues, NamedRow } from '../import-ports.ts
 import type { Columns, UnfitColumns } from './columns.ts';
 import { readDate, type FileDateOrder } from './date-order.ts';
 import { shown, suspicion } from './findings.ts';
+import { createNoteJoiner, type JoinedNote } from './note-columns.ts';
 import { createOtherStatesCheck } from './other-states.ts';
 import type { TableFormat } from './scan-table.ts';
 import { damageOf, hashOf, impossibleYearOf, isTotalLabel, reformattingOf, schemeOf } from './suspicious-values.ts';
@@ -62,8 +63,11 @@ export function createRowReader(
 ): (row: TableRow) => FileRow {
   const readCell = createCellReader(columns, catalog, format);
   const checkOtherStates = createOtherStatesCheck(columns, options, format.unfit);
+  const joinNote = createNoteJoiner(columns, format.source);
   // The work for a row must not grow with the header, which may be a thousand times as long.
-  const stored = columns.flatMap(({ field }, index) => (field === null ? [] : [{ field, index }]));
+  const stored = columns.flatMap(({ field }, index) =>
+    field === null || (field === 'note' && joinNote !== null) ? [] : [{ field, index }],
+  );
   const nameIndex = columns.findIndex(({ field }) => field === 'username');
   const minCells = columns.findLastIndex(({ field }) => field !== null && field !== 'note') + 1;
   return ({ row, cells }) => {
@@ -75,6 +79,7 @@ export function createRowReader(
       return { ...found, errors: [{ row, field: null, ...cause }] };
     }
     for (const { field, index } of stored) readCell(found, field, cells[index] ?? '');
+    if (joinNote !== null) addJoinedNote(found, joinNote(cells));
     const doubt = found.values.is_active === false ? undefined : checkOtherStates({ row, cells });
     if (doubt !== undefined) (doubt.suspicious === true ? found.errors : found.warnings).push(doubt);
     if (format.source === 'csv' && isRowOfTotals(found, cells, nameIndex, format.lastRow)) {
@@ -83,6 +88,17 @@ export function createRowReader(
     }
     return found;
   };
+}
+
+function addJoinedNote({ row, values, errors, warnings }: RowInProgress, { text, damage }: JoinedNote): void {
+  const result = readNote(text);
+  if ('sentence' in result) errors.push({ row, field: 'note', ...result });
+  else Object.assign(values, result);
+  if (damage !== null) warnings.push({ row, field: 'note', ...damage });
+}
+
+function readNote(text: string): Values | Sentence {
+  return bySchema('note', noteSchema, text.replaceAll(/\r\n?/g, '\n'));
 }
 
 /** A subscriber may be called "total". Then the row has a service, or a password that is no count and no sum. */
@@ -152,7 +168,7 @@ function createCellReaders(
   return {
     username: (text) => bySchema('username', subscriberNameSchema, text),
     password: (text) => bySchema('password', subscriberPasswordSchema, text),
-    note: (text) => bySchema('note', noteSchema, text.replaceAll(/\r\n?/g, '\n')),
+    note: readNote,
     fixed_ip: (text) => bySchema('fixed_ip', fixedIpSchema, text),
     service_name(text) {
       const id = findService(text);

@@ -110,10 +110,15 @@ async function firstRowWithoutOwnAddress(table: Table, index: number): Promise<n
     if (cell === undefined) return row;
     const text = unescapeFormulas(cell);
     if (isEmptyCell(text)) continue;
-    const address = fixedIpSchema.safeParse(text).data;
-    const number = address?.split('.').reduce((sum, part) => (sum << 8) | Number(part), 0);
+    const number = addressNumberOf(text);
     if (number === undefined || seen.has(number)) return row;
     seen.add(number);
   }
   return seen.size > 0 ? null : 0;
+}
+
+/** undefined: the text is no fixed address. */
+export function addressNumberOf(text: string): number | undefined {
+  const address = fixedIpSchema.safeParse(text).data;
+  return address?.split('.').reduce((sum, part) => (sum << 8) | Number(part), 0);
 }

@@ -21,7 +21,7 @@ export async function readImportFile(file: string | Buffer, given: Partial<Parse
   const read = (at: number, length: number): Buffer => bytes.subarray(at, at + Math.min(length, 61));
   const parser = createFileParser(read, { dry_run: true, update: false, ...given });
   const { columns } = await parser.readHeader();
-  requireClearMapping(columns);
+  requireClearMapping(columns, given);
   const { warnings } = await parser.scan(catalog);
   const rows: FileRow[] = [];
   for (let batch = await parser.nextBatch(); batch.length > 0; batch = await parser.nextBatch()) rows.push(...batch);
