@@ -29,7 +29,22 @@ export interface StoredSubscriber extends ImportedValues {
   readonly id: number;
   readonly row_version: number;
   readonly password_sealed: Buffer | null;
+  /** Of the stored values. It shows a change by plain SQL, which leaves `row_version` as it is. */
+  readonly digest: string;
 }
+
+export interface JournalFacts {
+  /** The change journal has every change from this time on. null: it may have missed any. */
+  readonly completeSinceMs: number | null;
+  /** By user name: when its subscriber was last deleted or renamed. */
+  readonly goneAtMs: ReadonlyMap<string, number>;
+}
+
+/**
+ * The columns of a subscriber that were changed after a time, each with its value at that time. A password's is null.
+ * With `username`, the subscriber was added or got the name after that time.
+ */
+export type EarlierValues = Readonly<Partial<Record<keyof ImportedValues | 'password_sealed', unknown>>>;
 
 /** A subscriber as it will be after the import. */
 export interface PlannedRow extends Omit<StoredSubscriber, 'id'> {
@@ -49,6 +64,8 @@ export interface Conflict {
 
 export interface ImportTransaction {
   find(usernames: readonly string[]): Promise<readonly StoredSubscriber[]>;
+  /** Returns the subscribers that were changed since, by id. Needs the change journal's table. */
+  findChangedSince(wanted: readonly { id: number; sinceMs: number }[]): Promise<ReadonlyMap<number, EarlierValues>>;
   /** Returns the user names that are among these in lower case. `ownerId`: only those of this reseller. */
   findNames(lowerCase: readonly string[], ownerId: number | null): Promise<readonly string[]>;
   /** Finds the rows whose fixed address a stored subscriber of another name has. */
@@ -66,5 +83,7 @@ export type AwaitCopy = (slackBytes: number) => Promise<boolean>;
 export interface ImportStore {
   /** A reseller's catalog has no other reseller. */
   readCatalog(owner: Owner): Promise<ImportCatalog>;
+  /** Reads the whole change journal. null: the tables are those of an older version, which has none. */
+  readJournal(): Promise<JournalFacts | null>;
   transaction<Result>(work: (transaction: ImportTransaction) => Promise<Result>): Promise<Result>;
 }

@@ -87,7 +87,7 @@ export async function createPanel(surroundings: PanelSurroundings) {
     ...access,
     ...(await openChannels(surroundings, seal)),
     subscribers: createSubscriberStore(connections.panel),
-    imports: createImportStore(connections.panel),
+    imports: createImportStore(connections),
     massChanges: createMassChangeStore(connections),
     largeWork: createLargeWork(surroundings.takesWrites),
     takesWrites: surroundings.takesWrites,

@@ -160,6 +160,19 @@ test('the export is imported without a change, and its other columns are named',
   });
 });
 
+test('the command names who loses time and what it keeps, and still succeeds', async () => {
+  await importByApi(admin, 'username,expiry\npaid1,2090-02-01\npaid2,2090-02-01');
+  const rows = ['paid1,2090-01-01,Anna,555,', 'paid2,2090-01-01,,,2020-01-01T00:00Z'];
+  writeFileSync(path, ['username,expiry,Name,Phone,exported_at', ...rows].join('\n'));
+  const noteFlags = ['--column', 'note=Name', '--column', 'note=Phone'];
+  const { exitCode, stdout } = await importByCommand(server, path, '--update', ...noteFlags);
+  expect(exitCode).toBe(0);
+  for (const words of ['expires_at 1, note 1.', 'becomes earlier: 1.', 'Row 3, paid2: expires_at'])
+    expect(stdout).toContain(words);
+  expect(stdout).not.toContain('Not stored');
+  expect(await stored('^paid1')).toMatchObject([{ note: 'Name: Anna; Phone: 555' }]);
+});
+
 test("an import by API logs no warning of Node's", async () => {
   await importByApi(admin, 'username\nquiet', 'dry_run=true');
   expect(server.bff.readLog()).not.toContain('MaxListenersExceededWarning');

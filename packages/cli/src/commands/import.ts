@@ -24,6 +24,8 @@ export interface ImportFlags {
   readonly dryRun?: boolean;
   readonly json?: boolean;
   readonly update?: boolean;
+  readonly keepLongerExpiries?: boolean;
+  readonly ignoreExportedAt?: boolean;
   readonly acceptSuspicious?: boolean;
   readonly column?: Readonly<Record<string, string>>;
   readonly encoding?: string;
@@ -38,6 +40,8 @@ export function addImportCommand(program: Command): Command {
     .description('import subscribers: all rows or none')
     .option('--dry-run', 'check every row and show the first ones, but save nothing')
     .option('--update', 'also change the subscribers that exist')
+    .option('--keep-longer-expiries', "leave an expiry alone if the file's is earlier")
+    .option('--ignore-exported-at', 'also overwrite what was changed since the file was exported')
     .option('--accept-suspicious', 'store suspicious values as they are written, and warn of them')
     .option(
       '--column <field=column>',
@@ -88,6 +92,8 @@ async function importFile(
     ...flags.column,
     dry_run: flags.dryRun?.toString(),
     update: flags.update?.toString(),
+    keep_longer_expiries: flags.keepLongerExpiries?.toString(),
+    ignore_exported_at: flags.ignoreExportedAt?.toString(),
     accept_suspicious: flags.acceptSuspicious?.toString(),
     encoding: flags.encoding,
     date_order: flags.dateOrder,
@@ -102,9 +108,9 @@ async function importFile(
   };
   const readOnlySentence = 'This server is read-only. Import on the main server.';
   const work = { environment, program: 'proxpanel-cluster import', readOnlySentence, isNoSale: flags.dryRun === true };
-  return withDatabase(work, async ({ panel }, { awaitCopy }) => {
+  return withDatabase(work, async (connections, { awaitCopy }) => {
     const deps = {
-      imports: createImportStore(panel),
+      imports: createImportStore(connections),
       seal: createColumnSeal(environment.panelEncryptionKey),
       awaitCopy,
     };

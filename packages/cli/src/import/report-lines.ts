@@ -1,5 +1,6 @@
 /** An import's report for the terminal. */
 import type { ImportQuestion, ImportReport, ImportWarning } from '@proxpanel/contracts/panel/subscriber-import';
+import { changeLines } from './change-lines.ts';
 
 /** Control characters in a cell must not reach the terminal. */
 export const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, ' ').trimEnd();
@@ -19,9 +20,9 @@ export function questionLines({ sentence, option, choices }: ImportQuestion, asF
 }
 
 function columnLines({ columns, header_row: headerRow }: ImportReport): string[] {
-  const named = columns.map(({ name, field }, index) => ({
+  const named = columns.map(({ name, field, is_export_time: isExportTime }, index) => ({
     name: name === '' ? `column ${String(index + 1)}` : name,
-    field,
+    field: isExportTime === true ? 'exported_at' : field,
   }));
   const stored = named.flatMap(({ name, field }) =>
     field === null ? [] : [name === field ? name : `${name} as ${field}`],
@@ -54,7 +55,8 @@ function errorLines({ errors, counts }: ImportReport): string[] {
   ];
 }
 
-function resultLines({ outcome, counts, preview }: ImportReport): string[] {
+function resultLines(report: ImportReport): string[] {
+  const { outcome, counts, preview } = report;
   const totals = (['added', 'updated', 'unchanged', 'skipped'] as const).map(
     (name) => `${String(counts[name])} ${name}`,
   );
@@ -66,7 +68,9 @@ function resultLines({ outcome, counts, preview }: ImportReport): string[] {
     outcome === 'imported'
       ? [`Imported: ${totals.join(', ')}.`]
       : [...aligned(table), `Dry run, nothing was saved: ${totals.join(', ')}.`];
-  if (counts.skipped > 0) lines.push('Skipped subscribers exist with other values. --update changes them.');
+  lines.push(...changeLines(report));
+  if (counts.skipped > (counts.gone ?? 0))
+    lines.push('Skipped subscribers exist with other values. --update changes them.');
   if (counts.without_password > 0)
     lines.push(`New subscribers without a password, who cannot sign in yet: ${String(counts.without_password)}.`);
   const { without_service: withoutService = 0, expired = 0, inactive = 0 } = counts;

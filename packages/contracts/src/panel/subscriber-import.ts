@@ -31,6 +31,10 @@ export const importQuerySchema = z
     update: flagSchema.default(false),
     /** Store suspicious values as they are written, and warn of them. */
     accept_suspicious: flagSchema.optional(),
+    /** With `update`: leave an expiry alone if the file's is earlier. */
+    keep_longer_expiries: flagSchema.optional(),
+    /** Also overwrite what was changed after a row's `exported_at`, and add again who was deleted since. */
+    ignore_exported_at: flagSchema.optional(),
     encoding: z.string().trim().min(1).max(40).optional(),
     date_order: z.enum(DATE_ORDERS).optional(),
     /** `0`: the file has no header. */
@@ -72,9 +76,11 @@ const warningSchema = sentenceSchema.extend({
 });
 export type ImportWarning = z.infer<typeof warningSchema>;
 
-/** `skipped`: the subscriber exists with other values, and `update` is off. */
+/** `skipped`: the subscriber exists with other values, and `update` is off; or was deleted or renamed after the export. */
 const actionSchema = z.enum(['added', 'updated', 'unchanged', 'skipped']);
 export type ImportAction = z.infer<typeof actionSchema>;
+
+const namedRowSchema = z.object({ row: z.int(), username: z.string() });
 
 /** An older main, to which the import was forwarded, sends none of the optional fields. */
 const reportSchema = z.object({
@@ -84,7 +90,14 @@ const reportSchema = z.object({
   question: questionSchema.nullable(),
   header_row: z.int(),
   /** The file's columns in their order. `field` null: not stored. */
-  columns: z.array(z.object({ name: z.string(), field: z.enum(IMPORT_FIELDS).nullable() })),
+  columns: z.array(
+    z.object({
+      name: z.string(),
+      field: z.enum(IMPORT_FIELDS).nullable(),
+      /** This is the column `exported_at`. It is no `field`, because the page of an older secondary would refuse the report. */
+      is_export_time: z.boolean().optional(),
+    }),
+  ),
   counts: z.object({
     rows: z.int(),
     added: z.int(),
@@ -102,7 +115,25 @@ const reportSchema = z.object({
     inactive: z.int().optional(),
     /** Rows with a suspicious value, whether refused or accepted. */
     suspicious: z.int().optional(),
+    /** Updated subscribers who lose time: their expiry lay ahead, or was never, and becomes earlier. */
+    shortened: z.int().optional(),
+    /** Those of them who may have paid since the file was written, because the change journal cannot rule that out. */
+    shortened_unchecked: z.int().optional(),
+    /** Subscribers who keep their expiry because of `keep_longer_expiries`. */
+    longer_kept: z.int().optional(),
+    /** Subscribers who keep a value that was changed after `exported_at`. */
+    newer_kept: z.int().optional(),
+    /** Skipped rows whose subscriber was deleted or renamed after `exported_at`. */
+    gone: z.int().optional(),
   }),
+  /** By field: how many of the updated subscribers get another value. A field that changes for nobody is missing. */
+  changes: z.partialRecord(z.enum(IMPORT_FIELDS), z.int()).optional(),
+  /** The first 20 of `counts.shortened`. `from` null: never. */
+  shortened: z.array(namedRowSchema.extend({ from: timestampSchema.nullable(), to: timestampSchema })).optional(),
+  /** The first 20 of `counts.newer_kept`. */
+  newer_kept: z.array(namedRowSchema.extend({ fields: z.array(z.enum(IMPORT_FIELDS)) })).optional(),
+  /** The first 20 of `counts.gone`. */
+  gone: z.array(namedRowSchema).optional(),
   /** The first 100. */
   errors: z.array(rowErrorSchema),
   /** One of each kind. They do not stop the import. */

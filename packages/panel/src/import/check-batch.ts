@@ -1,16 +1,16 @@
 /** Checks a batch of rows against the stored subscribers and the rows before it. */
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportError } from '@proxpanel/contracts/panel/subscriber-import';
-import type { Conflict, ImportTransaction, PlannedRow } from '../import-ports.ts';
+import type { Conflict, ImportTransaction, PlannedRow, StoredSubscriber } from '../import-ports.ts';
 import type { FindRepeats } from './find-repeats.ts';
 import { suspicion } from './findings.ts';
-import { losesZeros, planRow, type PlanRules } from './plan-row.ts';
+import { losesZeros, planRow, type PlanRules, type RowPlan } from './plan-row.ts';
 import type { FileRow } from './read-row.ts';
 import { similarKeyOf, spellingsOf } from './similar-names.ts';
 
 export interface CheckedBatch {
   /** With the suspicious rows, so that accepting them reveals no further error. */
-  readonly planned: readonly PlannedRow[];
+  readonly plans: readonly RowPlan[];
   readonly errors: readonly ImportError[];
   readonly warnings: readonly ImportError[];
 }
@@ -25,15 +25,29 @@ export async function checkBatch(
   const found = await transaction.find(valid.flatMap(({ values }) => values.username ?? []));
   const stored = new Map(found.map((subscriber) => [subscriber.username, subscriber]));
   const errors = rows.flatMap((row) => row.errors);
-  const planned: PlannedRow[] = [];
+  // After `find`, so that a change which that has seen is not missed.
+  const changedSince = await transaction.findChangedSince(rules.journal === null ? [] : exportTimesOf(valid, stored));
+  const warnings = rows.flatMap((row) => row.warnings);
+  const plans: RowPlan[] = [];
   for (const row of valid) {
     const before = stored.get(row.values.username ?? '');
-    const result = planRow(rules, row, before);
-    if ('sentence' in result) errors.push(result);
-    else planned.push(result);
-    if ('action' in result && result.action === 'updated' && losesZeros(rules, row, before))
+    const result = planRow(rules, row, before, (before && changedSince.get(before.id)) ?? {});
+    if ('sentence' in result) {
+      errors.push(result);
+      continue;
+    }
+    plans.push(result);
+    const { changed = [], isChecked = false } = result.update ?? {};
+    if (changed.includes('password_sealed') && losesZeros(rules, row, before))
       errors.push(suspicion(row.row, 'password', say('This is the stored password without its leading zeros.')));
+    if (changed.length > 0 && row.exportedAtMs !== undefined && !isChecked) {
+      const cause = say(
+        'The change journal does not reach back to the export, so this row may overwrite later changes.',
+      );
+      warnings.push({ row: row.row, field: null, ...cause });
+    }
   }
+  const planned = plans.map((plan) => plan.planned);
   const twins = await findStoredTwins(transaction, planned, rules.ownerId);
   const conflicts = [...planned.flatMap(findRepeats), ...(await transaction.findTakenAddresses(planned))];
   const rowsWithTwin = new Set(twins.map(({ row }) => row));
@@ -43,10 +57,20 @@ export async function checkBatch(
   const unchanged = new Set(planned.filter(({ action }) => action === 'unchanged').map(({ row }) => row));
   const isKnown = ({ row, suspicious }: ImportError): boolean => suspicious === true && unchanged.has(row);
   return {
-    planned,
+    plans,
     errors: errors.filter((error) => !isKnown(error)).toSorted((left, right) => left.row - right.row),
-    warnings: [...rows.flatMap((row) => row.warnings), ...errors.filter(isKnown)],
+    warnings: [...warnings, ...errors.filter(isKnown)],
   };
+}
+
+function exportTimesOf(
+  rows: readonly FileRow[],
+  stored: ReadonlyMap<string, StoredSubscriber>,
+): { id: number; sinceMs: number }[] {
+  return rows.flatMap(({ values, exportedAtMs: sinceMs }) => {
+    const id = stored.get(values.username ?? '')?.id;
+    return id === undefined || sinceMs === undefined ? [] : [{ id, sinceMs }];
+  });
 }
 
 /** A reseller does not learn the names of others' subscribers. */

@@ -3,6 +3,7 @@ import type { ImportOptions, ImportWarning } from '@proxpanel/contracts/panel/su
 import type { ImportCatalog } from '../import-ports.ts';
 import { columnWarnings, mapColumns, type Columns, type UnfitColumns } from './columns.ts';
 import type { ReadBytes } from './encoding.ts';
+import { markExportTime } from './export-time.ts';
 import { createRowReader, type FileRow } from './read-row.ts';
 import { scanTable } from './scan-table.ts';
 import { openTable, type Table, type TableRow } from './table.ts';
@@ -31,7 +32,8 @@ export function createFileParser(read: ReadBytes, options: ParserOptions): FileP
   const open = () =>
     (opening ??= openTable(read, options).then(async (table) => {
       const unfit = await findUnfitColumns(table, options);
-      return { table, unfit, columns: mapColumns(table.header.cells, { ...defaultColumns(table), ...options }, unfit) };
+      const columns = mapColumns(table.header.cells, { ...defaultColumns(table), ...options }, unfit);
+      return { table, unfit, columns: markExportTime(columns) };
     }));
   return {
     async readHeader() {

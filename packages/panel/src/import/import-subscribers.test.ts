@@ -8,6 +8,7 @@ test('the event loop goes on while a file is parsed, even if its source never wa
   const bytes = Buffer.from(`username,expiry\n${'anna,03/04/2027\n'.repeat(5_000)}`);
   const imports: ImportStore = {
     readCatalog: () => Promise.resolve({ timeZone: 'UTC', nowMs: 0, services: [], resellers: [] }),
+    readJournal: () => Promise.resolve(null),
     transaction: () => Promise.reject(new Error('The question comes first.')),
   };
   const turns = countTurns();

@@ -2,21 +2,17 @@
 import { IMPORT_SLACK_BYTES, outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ImportOptions, ImportProgress, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
-import type { AwaitCopy, ImportCatalog, ImportStore, PlannedRow } from '../import-ports.ts';
+import type { AwaitCopy, ImportStore } from '../import-ports.ts';
 import type { Owner } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
-import { checkBatch, type CheckedBatch } from './check-batch.ts';
+import { checkBatch } from './check-batch.ts';
 import { requireClearMapping } from './columns.ts';
 import type { ReadBytes } from './encoding.ts';
 import type { FileParser } from './file-parser.ts';
 import { createRepeatFinder } from './find-repeats.ts';
-import { addErrors, addWarnings, type Findings } from './findings.ts';
 import { startParserThread } from './parser-thread.ts';
 import { AmbiguousFile } from './question.ts';
-
-const MAX_PREVIEW_ROWS = 10;
-
-type FullReport = ImportReport & Findings & { counts: Record<keyof ImportReport['counts'], number> };
+import { addToReport, emptyReport, type FullReport } from './report.ts';
 
 export interface ImportDeps {
   readonly imports: ImportStore;
@@ -44,29 +40,7 @@ export async function importSubscribers(deps: ImportDeps, job: ImportJob): Promi
 }
 
 async function readAndSave(deps: ImportDeps, job: ImportJob): Promise<ImportReport> {
-  const report: FullReport = {
-    type: 'report',
-    outcome: 'checked',
-    question: null,
-    header_row: 0,
-    columns: [],
-    counts: {
-      rows: 0,
-      added: 0,
-      updated: 0,
-      unchanged: 0,
-      skipped: 0,
-      invalid: 0,
-      without_password: 0,
-      without_service: 0,
-      expired: 0,
-      inactive: 0,
-      suspicious: 0,
-    },
-    errors: [],
-    warnings: [],
-    preview: [],
-  };
+  const report = emptyReport();
   const parser = startParserThread(job.read, { ...job.options, isReseller: job.owner !== null });
   try {
     const outcome = await run(deps, job, parser, report);
@@ -95,15 +69,25 @@ async function run(
   const ownerId = owner === null ? null : catalog.resellers[0]?.id;
   if (ownerId === undefined) throw new Fault('NOT_FOUND', 'There is no such reseller.');
   const expiries = new Map(catalog.services.map(({ id, expiresAt }) => [id, expiresAt]));
-  const rules = { seal, update: options.update, ownerId, expiries };
   const { total, warnings } = await parser.scan(catalog);
   report.warnings.push(...warnings);
+  const hasExportTime = options.ignore_exported_at !== true && header.columns.some((column) => column.is_export_time);
+  const rules = {
+    seal,
+    update: options.update,
+    keepsLongerExpiries: options.keep_longer_expiries === true,
+    nowMs: catalog.nowMs,
+    journal: hasExportTime ? await imports.readJournal() : null,
+    ownerId,
+    expiries,
+  };
   const findRepeats = createRepeatFinder();
   return imports.transaction(async (transaction) => {
     for (let batch = await parser.nextBatch(); batch.length > 0; batch = await parser.nextBatch()) {
       const checked = await checkBatch(transaction, rules, findRepeats, batch);
       addToReport(report, catalog, checked, options.accept_suspicious === true);
-      if (!options.dry_run && counts.invalid === 0) await transaction.stage(checked.planned);
+      if (!options.dry_run && counts.invalid === 0)
+        await transaction.stage(checked.plans.map(({ planned }) => planned));
       counts.rows += batch.length;
       onProgress({ type: 'progress', phase: 'checking', done: counts.rows, total });
     }
@@ -118,42 +102,4 @@ async function run(
     });
     return 'imported';
   });
-}
-
-function addToReport(report: FullReport, catalog: ImportCatalog, batch: CheckedBatch, acceptSuspicious: boolean): void {
-  const { counts } = report;
-  const suspicions = batch.errors.filter((error) => error.suspicious === true);
-  const errors = acceptSuspicious ? batch.errors.filter((error) => error.suspicious !== true) : batch.errors;
-  const invalid = new Set(errors.map(({ row }) => row));
-  counts.invalid += invalid.size;
-  counts.suspicious += new Set(suspicions.map(({ row }) => row)).size;
-  addErrors(report, errors);
-  addWarnings(report, [...(acceptSuspicious ? suspicions : []), ...batch.warnings]);
-  for (const row of batch.planned.filter((each) => !invalid.has(each.row))) {
-    counts[row.action] += 1;
-    if (row.action === 'added' || row.action === 'updated') countArrival(counts, row, catalog.nowMs);
-    if (report.preview.length < MAX_PREVIEW_ROWS) report.preview.push(previewOf(row, catalog));
-  }
-}
-
-function countArrival(counts: FullReport['counts'], row: PlannedRow, nowMs: number): void {
-  if (row.action === 'added' && row.password_sealed === null) counts.without_password += 1;
-  if (row.service_id === null) counts.without_service += 1;
-  if (row.expires_at !== null && Date.parse(row.expires_at) <= nowMs) counts.expired += 1;
-  if (!row.is_active) counts.inactive += 1;
-}
-
-function previewOf(planned: PlannedRow, { services, resellers }: ImportCatalog): ImportReport['preview'][number] {
-  return {
-    row: planned.row,
-    action: planned.action,
-    username: planned.username,
-    has_password: planned.password_sealed !== null,
-    service_name: services.find(({ id }) => id === planned.service_id)?.name ?? null,
-    reseller_name: resellers.find(({ id }) => id === planned.reseller_id)?.name ?? null,
-    expires_at: planned.expires_at,
-    is_active: planned.is_active,
-    fixed_ip: planned.fixed_ip,
-    note: planned.note,
-  };
 }

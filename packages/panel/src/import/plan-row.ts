@@ -2,13 +2,18 @@
 import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportError } from '@proxpanel/contracts/panel/subscriber-import';
 import { unescapeFormulas } from './unescape-formulas.ts';
-import type { ImportedValues, PlannedRow, StoredSubscriber } from '../import-ports.ts';
+import type { EarlierValues, ImportedValues, JournalFacts, PlannedRow, StoredSubscriber } from '../import-ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
+import { planUpdate, type Column, type Update } from './plan-update.ts';
 import type { FileRow } from './read-row.ts';
 
 export interface PlanRules {
   readonly seal: ColumnSeal;
   readonly update: boolean;
+  readonly keepsLongerExpiries: boolean;
+  readonly nowMs: number;
+  /** null: the file has no `exported_at`, or the database has no change journal. */
+  readonly journal: JournalFacts | null;
   /** The reseller who imports. null: an admin. */
   readonly ownerId: number | null;
   /** By service: when a subscriber who begins now expires. */
@@ -18,6 +23,7 @@ export interface PlanRules {
 const NEW_SUBSCRIBER = {
   id: null,
   row_version: 0,
+  digest: '',
   username: '',
   password_sealed: null,
   service_id: null,
@@ -27,32 +33,74 @@ const NEW_SUBSCRIBER = {
   note: '',
 } as const;
 
-/** Fault: NOT_AVAILABLE for a password if this server has no key, or another one. */
+/** A planned row with what the report says about it. */
+export interface RowPlan {
+  readonly planned: PlannedRow;
+  /** Only for a stored subscriber, with `update`. */
+  readonly update?: Update & {
+    readonly storedExpiry: string | null;
+    /** The change journal has every change since the row was exported. */
+    readonly isChecked: boolean;
+  };
+  /** The subscriber was deleted or renamed after the export. */
+  readonly isGone?: boolean;
+}
+
+/**
+ * Fault: NOT_AVAILABLE for a password if this server has no key, or another one.
+ *
+ * @param earlier what was changed since the row was exported.
+ */
 export function planRow(
   rules: PlanRules,
   found: FileRow,
   stored: StoredSubscriber | undefined,
-): PlannedRow | ImportError {
-  const { seal, ownerId } = rules;
-  const { row } = found;
+  earlier: EarlierValues,
+): RowPlan | ImportError {
+  const { ownerId } = rules;
+  const { row, values } = found;
+  if (ownerId !== null && stored !== undefined && stored.reseller_id !== ownerId)
+    return { row, field: 'username', ...say('"{value}" belongs to another subscriber.', { value: stored.username }) };
+  const owned = ownerId === null ? found : { ...found, values: { ...values, reseller_id: ownerId } };
+  const plan = stored === undefined ? planNew(rules, owned) : planStored(rules, owned, stored, earlier);
+  // An address that an admin has changed since the export is not the reseller's doing.
+  const isStale = plan.isGone === true || 'fixed_ip' in earlier;
+  if (ownerId !== null && !isStale && values.fixed_ip !== undefined && values.fixed_ip !== (stored?.fixed_ip ?? null))
+    return { row, field: 'fixed_ip', ...say('Only an admin can change a fixed IP address.') };
+  return plan;
+}
+
+function planNew({ seal, expiries, journal }: PlanRules, { row, exportedAtMs, ...found }: FileRow): RowPlan {
   const { password, ...values } = found.values;
-  if (ownerId !== null) {
-    const refusal = refusalForReseller(ownerId, found, stored);
-    if (refusal !== null) return refusal;
-    values.reseller_id = ownerId;
-  }
-  const sealed = () => (password === undefined ? {} : { password_sealed: seal.seal(password) });
-  if (stored === undefined) {
-    const expiresAt = rules.expiries.get(values.service_id) ?? null;
-    return { ...NEW_SUBSCRIBER, expires_at: expiresAt, ...values, ...sealed(), row, action: 'added' };
-  }
+  const { username = '' } = values;
+  if (exportedAtMs !== undefined && (journal?.goneAtMs.get(username) ?? -Infinity) >= exportedAtMs)
+    return { planned: { ...NEW_SUBSCRIBER, username, expires_at: null, row, action: 'skipped' }, isGone: true };
+  const expiresAt = expiries.get(values.service_id) ?? null;
+  const sealed = password === undefined ? null : seal.seal(password);
+  return {
+    planned: { ...NEW_SUBSCRIBER, expires_at: expiresAt, ...values, password_sealed: sealed, row, action: 'added' },
+  };
+}
+
+function planStored(rules: PlanRules, found: FileRow, stored: StoredSubscriber, earlier: EarlierValues): RowPlan {
+  const { seal, journal } = rules;
+  const { row, exportedAtMs = -Infinity } = found;
+  const { password, ...values } = found.values;
   // What an export and its import do to a note is no change.
   if (values.note === unescapeFormulas(stored.note).replaceAll(/\r\n?/g, '\n').trim()) values.note = stored.note;
-  const isSame = Object.entries(values).every(([name, value]) => stored[name as keyof ImportedValues] === value);
-  if (isSame && keepsPassword(seal, stored, password)) return { ...stored, row, action: 'unchanged' };
-  return rules.update
-    ? { ...stored, ...values, ...sealed(), row, action: 'updated' }
-    : { ...stored, row, action: 'skipped' };
+  const given = Object.keys(values) as (keyof ImportedValues)[];
+  const differing: Column[] = given.filter((column) => stored[column] !== values[column]);
+  if (!rules.update) {
+    const isSame = differing.length === 0 && keepsPassword(seal, stored, password);
+    return { planned: { ...stored, row, action: isSame ? 'unchanged' : 'skipped' } };
+  }
+  if (!keepsPassword(seal, stored, password)) differing.push('password_sealed');
+  const update = planUpdate({ stored, values, differing, earlier }, rules);
+  const planned: PlannedRow = { ...stored, row, action: update.changed.length > 0 ? 'updated' : 'unchanged' };
+  for (const column of update.changed)
+    Object.assign(planned, { [column]: column === 'password_sealed' ? seal.seal(password ?? '') : values[column] });
+  const isChecked = exportedAtMs >= (journal?.completeSinceMs ?? Infinity);
+  return { planned, update: { ...update, storedExpiry: stored.expires_at, isChecked } };
 }
 
 /** True if the file's password is the stored one without its leading zeros. */
@@ -63,16 +111,4 @@ export function losesZeros({ seal }: PlanRules, { values }: FileRow, stored: Sto
 
 function keepsPassword(seal: ColumnSeal, stored: StoredSubscriber, password: string | undefined): boolean {
   return password === undefined || (stored.password_sealed !== null && seal.open(stored.password_sealed) === password);
-}
-
-function refusalForReseller(
-  ownerId: number,
-  { row, values }: FileRow,
-  stored: StoredSubscriber | undefined,
-): ImportError | null {
-  if (stored !== undefined && stored.reseller_id !== ownerId)
-    return { row, field: 'username', ...say('"{value}" belongs to another subscriber.', { value: stored.username }) };
-  if (values.fixed_ip !== undefined && values.fixed_ip !== (stored?.fixed_ip ?? null))
-    return { row, field: 'fixed_ip', ...say('Only an admin can change a fixed IP address.') };
-  return null;
 }

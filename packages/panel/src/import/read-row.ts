@@ -15,6 +15,7 @@ import { unescapeFormulas, unwrapText } from './unescape-formulas.ts';
 import type { ImportCatalog, ImportedValues, NamedRow } from '../import-ports.ts';
 import type { Columns, UnfitColumns } from './columns.ts';
 import { readDate, type FileDateOrder } from './date-order.ts';
+import { readExportTime } from './export-time.ts';
 import { shown, suspicion } from './findings.ts';
 import { createNoteJoiner, type JoinedNote } from './note-columns.ts';
 import { createOtherStatesCheck } from './other-states.ts';
@@ -32,11 +33,14 @@ type CellReader = (text: string) => CellValues | Sentence;
 export interface FileRow {
   readonly row: number;
   readonly values: Values;
+  /** The file lacks only the changes after this time. */
+  readonly exportedAtMs?: number;
   readonly errors: readonly ImportError[];
   readonly warnings: readonly ImportError[];
 }
 
 interface RowInProgress extends FileRow {
+  exportedAtMs?: number;
   errors: ImportError[];
   readonly warnings: ImportError[];
 }
@@ -64,6 +68,8 @@ export function createRowReader(
   const readCell = createCellReader(columns, catalog, format);
   const checkOtherStates = createOtherStatesCheck(columns, options, format.unfit);
   const joinNote = createNoteJoiner(columns, format.source);
+  const timeIndex = options.ignore_exported_at === true ? -1 : columns.findIndex((column) => column.is_export_time);
+  const addExportTime = createExportTimeReader(catalog.nowMs);
   // The work for a row must not grow with the header, which may be a thousand times as long.
   const stored = columns.flatMap(({ field }, index) =>
     field === null || (field === 'note' && joinNote !== null) ? [] : [{ field, index }],
@@ -80,6 +86,7 @@ export function createRowReader(
     }
     for (const { field, index } of stored) readCell(found, field, cells[index] ?? '');
     if (joinNote !== null) addJoinedNote(found, joinNote(cells));
+    if (timeIndex >= 0) addExportTime(found, cells[timeIndex] ?? '');
     const doubt = found.values.is_active === false ? undefined : checkOtherStates({ row, cells });
     if (doubt !== undefined) (doubt.suspicious === true ? found.errors : found.warnings).push(doubt);
     if (format.source === 'csv' && isRowOfTotals(found, cells, nameIndex, format.lastRow)) {
@@ -87,6 +94,20 @@ export function createRowReader(
       found.errors = [{ ...error, suspicious: found.errors.every((each) => each.suspicious) }];
     }
     return found;
+  };
+}
+
+/** All rows of an export have the same time, so the last reading is kept. A row that somebody has added has none. */
+function createExportTimeReader(nowMs: number): (found: RowInProgress, cell: string) => void {
+  let last: { cell: string; timeMs: number | null } | undefined;
+  return (found, cell) => {
+    if (isEmptyCell(cell)) return;
+    if (last?.cell !== cell) last = { cell, timeMs: readExportTime(unescapeFormulas(cell), nowMs) };
+    if (last.timeMs !== null) found.exportedAtMs = last.timeMs;
+    else {
+      const cause = say('"{value}" is no past time of export, so this row may overwrite later changes.', shown(cell));
+      found.warnings.push({ row: found.row, field: null, ...cause });
+    }
   };
 }
 

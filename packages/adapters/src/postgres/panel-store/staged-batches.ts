@@ -7,7 +7,7 @@ import type { PlannedRow } from '@proxpanel/panel/import-ports';
 import { TempFile } from '../../temp-file.ts';
 
 export interface Batch {
-  /** An array of rows of `subscribers`. A new one has no id. */
+  /** An array of rows of `subscribers`, each with its `digest`. A new one has no id. */
   readonly json: string;
   readonly added: number;
   readonly updated: number;

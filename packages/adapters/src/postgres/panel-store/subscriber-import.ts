@@ -6,9 +6,11 @@ import { sql } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Conflict, ImportCatalog, ImportStore, PlannedRow, StoredSubscriber } from '@proxpanel/panel/import-ports';
 import type { Owner } from '@proxpanel/panel/ports';
+import type { Connections } from '../connections/connection.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { faultsOfConstraints, withAuditRow, type Changing } from './audit.ts';
 import { createBusinessCalendar, readTimeZone } from './business-calendar.ts';
+import { findChangedSince, readJournalFacts } from './import-journal.ts';
 import { StagedBatches, type Batch } from './staged-batches.ts';
 
 /** An advisory-lock key; it must be unique among our locks. */
@@ -16,6 +18,11 @@ const IMPORT_LOCK = 7_220_020;
 const VALUES = ['password_sealed', 'service_id', 'reseller_id', 'expires_at', 'is_active', 'fixed_ip', 'note'];
 const COLUMNS = sql.raw(VALUES.join(', '));
 const STAGED_COLUMNS = sql.raw(VALUES.map((name) => `staged.${name}`).join(', '));
+const STAGED_TYPES =
+  sql.raw(`id integer, row_version integer, digest text, username text, password_sealed bytea, service_id integer,
+  reseller_id integer, expires_at timestamptz, is_active boolean, fixed_ip inet, note text`);
+const DIGESTED_COLUMNS = ['username', ...VALUES].map((name) => `subscribers.${name}`).join(', ');
+const DIGEST = sql.raw(`hashtextextended(ROW(${DIGESTED_COLUMNS})::text, 0)::text`);
 
 // Without statistics of the growing tables, the planner may read a whole table for each batch. Without the time-out, a
 // suspended command would keep its locks.
@@ -23,8 +30,10 @@ const PREPARE = sql`
   SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off;
   SET LOCAL idle_in_transaction_session_timeout = '60s'`;
 
-export function createImportStore(panel: DatabasePool): ImportStore {
+export function createImportStore(pools: Pick<Connections, 'panel' | 'cluster'>): ImportStore {
+  const { panel } = pools;
   return {
+    readJournal: () => readJournalFacts(pools),
     readCatalog: (owner) => panel.guard(() => readCatalog(panel, owner)),
     async transaction(work) {
       const staged = new StagedBatches();
@@ -32,6 +41,7 @@ export function createImportStore(panel: DatabasePool): ImportStore {
         await PREPARE.execute(db);
         return work({
           find: (usernames) => find(db, usernames),
+          findChangedSince: (wanted) => findChangedSince(db, wanted),
           findNames: (lowerCase, ownerId) => findNames(db, lowerCase, ownerId),
           findTakenAddresses: (rows) => findTakenAddresses(db, rows),
           stage: (rows) => staged.add(rows),
@@ -71,7 +81,7 @@ async function readCatalog(panel: DatabasePool, owner: Owner): Promise<ImportCat
 
 async function find(db: Changing, usernames: readonly string[]): Promise<StoredSubscriber[]> {
   const query = sql<StoredSubscriber>`
-    SELECT id, row_version, username, ${COLUMNS} FROM subscribers WHERE username = ANY(${usernames}::text[])`;
+    SELECT id, row_version, username, ${COLUMNS}, ${DIGEST} AS digest FROM subscribers WHERE username = ANY(${usernames}::text[])`;
   return (await query.execute(db)).rows;
 }
 
@@ -101,7 +111,7 @@ async function lock(db: Changing): Promise<void> {
 }
 
 async function saveBatch(db: Changing, { json, added, updated }: Batch): Promise<void> {
-  const staged = sql`json_populate_recordset(NULL::subscribers, ${json}) WITH ORDINALITY AS staged`;
+  const staged = sql`ROWS FROM (json_to_recordset(${json}) AS (${STAGED_TYPES})) WITH ORDINALITY AS staged`;
   if (added > 0) {
     await sql`
       INSERT INTO subscribers (username, ${COLUMNS})
@@ -110,7 +120,8 @@ async function saveBatch(db: Changing, { json, added, updated }: Batch): Promise
   if (updated === 0) return;
   const { numAffectedRows } = await sql`
     UPDATE subscribers SET (${COLUMNS}) = (${STAGED_COLUMNS}), row_version = staged.row_version + 1, updated_at = now()
-      FROM ${staged} WHERE subscribers.id = staged.id AND subscribers.row_version = staged.row_version`.execute(db);
+      FROM ${staged} WHERE subscribers.id = staged.id AND subscribers.row_version = staged.row_version
+       AND ${DIGEST} = staged.digest`.execute(db);
   if (Number(numAffectedRows) !== updated)
     throw new Fault(
       'ROW_CHANGED',
