@@ -128,6 +128,70 @@ test("an older main's report offers no option that it would refuse", async () =>
   expect(screen.queryByLabelText('Accept suspicious values')).toBeNull();
 });
 
+const SHORTENING: ImportReport = {
+  ...CHECKED,
+  counts: { ...COUNTS, added: 0, updated: 4, shortened: 3, shortened_unchecked: 3 },
+  changes: { service_name: 4, expires_at: 3 },
+  shortened: [{ row: 2, username: 'omar', from: null, to: '2027-01-31T12:00:00.000Z' }],
+};
+const HARMLESS: ImportReport = { ...CHECKED, counts: { ...COUNTS, shortened: 0, shortened_unchecked: 0 }, changes: {} };
+const imports = (): Query[] => queries.filter((query) => query['dry_run'] === 'false');
+
+test.each([
+  ['Keep the longer expiries', 'true'],
+  ['Shorten them', 'false'],
+])('a file that shortens expiries is imported only after the answer "%s"', async (answer, value) => {
+  replyWith((query) => [query['keep_longer_expiries'] === 'true' ? HARMLESS : SHORTENING]);
+  const user = await openWith(csv());
+  await screen.findByText('4 get another service. 3 get another expiry.');
+  const named = within(screen.getByText(/3 subscribers lose time/).parentElement ?? document.body).getAllByRole(
+    'listitem',
+  );
+  expect(named.map((item) => item.textContent)).toEqual([
+    expect.stringMatching(/^omar: .* instead of never$/),
+    'and 2 more',
+  ]);
+  await user.click(await button('Import'));
+  expect(imports()).toEqual([]);
+  await user.click(screen.getByLabelText(answer));
+  await user.click(await button('Import'));
+  await expect.poll(imports).toEqual([{ keep_longer_expiries: value, dry_run: 'false' }]);
+});
+
+test('an import shortens no expiry if its preview has shortened none', async () => {
+  replyWith(() => [HARMLESS]);
+  const user = await openWith(csv());
+  await user.click(await button('Import'));
+  await expect.poll(imports).toEqual([{ keep_longer_expiries: 'true', dry_run: 'false' }]);
+});
+
+test('an edited export names what is kept, asks nothing, and can overwrite it', async () => {
+  replyWith(() => [
+    {
+      ...SHORTENING,
+      columns: [...CHECKED.columns, { name: 'exported_at', field: null, is_export_time: true }],
+      counts: { ...SHORTENING.counts, shortened_unchecked: 0, newer_kept: 1 },
+      newer_kept: [{ row: 3, username: 'lina', fields: ['expires_at', 'note'] }],
+    },
+  ]);
+  const user = await openWith(csv());
+  expect((await screen.findByText('lina')).parentElement?.textContent).toBe('lina: Expires · Note');
+  expect(screen.getByText(/not stored/).textContent).not.toContain('exported_at');
+  expect(screen.queryByLabelText('Shorten them')).toBeNull();
+  await user.click(screen.getByLabelText('Overwrite changes made since the export'));
+  await expect.poll(() => queries.at(-1)).toEqual({ ignore_exported_at: 'true', dry_run: 'true' });
+});
+
+test('the note takes several columns, and gives one up to another field', async () => {
+  replyWith(() => [{ ...HARMLESS, columns: [...CHECKED.columns, { name: 'Street', field: null }] }]);
+  const user = await openWith(csv());
+  await user.click(await screen.findByRole('checkbox', { name: 'Phone' }));
+  await user.click(screen.getByRole('checkbox', { name: 'Street' }));
+  await expect.poll(() => queries.at(-1)).toEqual({ note_column: '2,3', dry_run: 'true' });
+  await user.selectOptions(screen.getByLabelText('Password'), 'Phone');
+  await expect.poll(() => queries.at(-1)).toEqual({ note_column: '3', password_column: '2', dry_run: 'true' });
+});
+
 test('a running import shows its progress, and Cancel ends its request', async () => {
   replyWith((query) => [
     query['dry_run'] === 'true' ? CHECKED : { type: 'progress', phase: 'saving', done: 1, total: 2 },

@@ -3,6 +3,7 @@ import type { ImportReport } from '@proxpanel/contracts/panel/subscriber-import'
 import { Banner } from '../../../../ui/banner.tsx';
 import { Fact } from '../../../../ui/card.tsx';
 import { countText } from '../../../../ui/format.ts';
+import { Changes } from './changes.tsx';
 import { ErrorTable, PreviewTable } from './row-tables.tsx';
 import { Warnings } from './warnings.tsx';
 import { actionLabels } from './words.ts';
@@ -14,6 +15,7 @@ export function Report({ report }: { report: ImportReport }) {
   return (
     <>
       <Outcome report={report} />
+      {outcome === 'invalid' ? null : <Changes report={report} />}
       <dl className="grid grid-cols-3 gap-3 md:grid-cols-6">
         <Fact label={t`Rows`}>{countText(counts.rows)}</Fact>
         {(['added', 'updated', 'unchanged', 'skipped'] as const).map((action) => (
@@ -42,9 +44,12 @@ function Outcome({ report: { outcome, counts } }: { report: ImportReport }) {
   if (outcome === 'imported') return <Banner tone="good" role="alert">{t`The import is complete.`}</Banner>;
   return (
     <Banner tone="info" role="status">
-      {counts.added + counts.updated === 0
-        ? t`Nothing to import: these subscribers exist already.`
-        : t`Ready to import. Nothing is saved yet.`}
+      {previewText(counts)}
     </Banner>
   );
+}
+
+function previewText({ added, updated, gone = 0 }: ImportReport['counts']): string {
+  if (added + updated > 0) return t`Ready to import. Nothing is saved yet.`;
+  return gone > 0 ? t`Nothing to import.` : t`Nothing to import: these subscribers exist already.`;
 }

@@ -13,6 +13,8 @@ import { WriteButton } from '../../../../ui/write-button.tsx';
 import { Report } from './report.tsx';
 
 interface ResultCardProps extends ReturnType<typeof useImport> {
+  /** The question about shorter expiries is open. */
+  needsAnswer: boolean;
   onCheck: () => void;
   onImport: () => void;
 }
@@ -40,13 +42,14 @@ export function ResultCard(props: ResultCardProps) {
   );
 }
 
-function NextStep({ request: { data: report }, onCheck, onImport }: ResultCardProps) {
+function NextStep({ request: { data: report }, needsAnswer, onCheck, onImport }: ResultCardProps) {
   const { reasons } = useWrites();
   if (report === undefined || report.outcome === 'invalid') return <Button onClick={onCheck}>{t`Check again`}</Button>;
   if (report.outcome === 'imported')
     return <Link className={buttonClass('primary')} to="/subscribers">{t`Show subscribers`}</Link>;
   if (report.outcome === 'question' || report.counts.added + report.counts.updated === 0) return null;
-  return <WriteButton kind="primary" reasons={reasons} onClick={onImport}>{t`Import`}</WriteButton>;
+  const open = needsAnswer ? [t`First choose above whether to keep the longer expiries.`] : [];
+  return <WriteButton kind="primary" reasons={[...reasons, ...open]} onClick={onImport}>{t`Import`}</WriteButton>;
 }
 
 function Progress({ progress }: { progress: ImportProgress | null }) {

@@ -6,6 +6,7 @@ import { useWrites } from '../../../../api/writes.ts';
 import { Card } from '../../../../ui/card.tsx';
 import { CheckField } from '../../../../ui/field.tsx';
 import { ColumnMapping } from './column-mapping.tsx';
+import { ExpiryQuestion } from './expiry-question.tsx';
 import { FileCard } from './file-card.tsx';
 import { Question } from './question.tsx';
 import { ResultCard } from './result-card.tsx';
@@ -16,6 +17,10 @@ interface Layout {
   questions: Readonly<Record<string, ImportQuestion>>;
   /** Never true with an older main, which would refuse the option. */
   hasSuspicious: boolean;
+  hasUncheckedExpiries: boolean;
+  /** Something was changed since the file's export. */
+  hasNewer: boolean;
+  canJoinNotes: boolean;
 }
 
 /** Each choice checks the whole file again, in a dry run. Only the button Import saves. */
@@ -23,12 +28,15 @@ export function SubscriberImport() {
   const { reasons } = useWrites();
   const [layout, setLayout] = useState<Layout | null>(null);
   const [choices, setChoices] = useState<ImportChoices>({});
-  const { request, progress } = useImport(({ columns, question, counts }) => {
+  const { request, progress } = useImport(({ columns, question, counts, changes }) => {
     const asked = question === null ? {} : { [question.option]: question };
     setLayout((known) => ({
       columns,
       questions: { ...known?.questions, ...asked },
       hasSuspicious: (counts.suspicious ?? 0) > 0,
+      hasUncheckedExpiries: (counts.shortened_unchecked ?? 0) > 0,
+      hasNewer: (counts.newer_kept ?? 0) + (counts.gone ?? 0) > 0,
+      canJoinNotes: changes !== undefined,
     }));
   });
   const file = request.variables?.file ?? null;
@@ -62,16 +70,22 @@ export function SubscriberImport() {
         <ResultCard
           request={request}
           progress={progress}
+          needsAnswer={layout?.hasUncheckedExpiries === true && choices.keep_longer_expiries === undefined}
           onCheck={() => {
             check(file, choices);
           }}
           onImport={() => {
-            request.mutate({ file, choices, isDryRun: false });
+            request.mutate({ file, choices: asPreviewed(choices, request.data), isDryRun: false });
           }}
         />
       )}
     </div>
   );
+}
+
+/** If the preview has shortened no expiry, the import must not take back a renewal that was made after it. */
+function asPreviewed(choices: ImportChoices, preview: ImportReport | undefined): ImportChoices {
+  return preview?.counts.shortened === 0 ? { ...choices, keep_longer_expiries: 'true' } : choices;
 }
 
 interface ChoicesCardProps extends Layout {
@@ -80,7 +94,18 @@ interface ChoicesCardProps extends Layout {
   onChange: (changed: ImportChoices) => void;
 }
 
-function ChoicesCard({ columns, questions, hasSuspicious, choices, disabled, onChange }: ChoicesCardProps) {
+function ChoicesCard(props: ChoicesCardProps) {
+  const {
+    columns,
+    questions,
+    hasSuspicious,
+    hasUncheckedExpiries,
+    hasNewer,
+    canJoinNotes,
+    choices,
+    disabled,
+    onChange,
+  } = props;
   const isAccepted = choices.accept_suspicious === 'true';
   return (
     <Card title={t`Columns and options`}>
@@ -88,7 +113,9 @@ function ChoicesCard({ columns, questions, hasSuspicious, choices, disabled, onC
         {Object.values(questions).map((question) => (
           <Question key={question.option} question={question} answer={choices[question.option]} onChange={onChange} />
         ))}
-        {columns.length === 0 ? null : <ColumnMapping columns={columns} choices={choices} onChange={onChange} />}
+        {columns.length === 0 ? null : (
+          <ColumnMapping columns={columns} choices={choices} canJoinNotes={canJoinNotes} onChange={onChange} />
+        )}
         <CheckField
           label={t`Update existing subscribers`}
           hint={t`The file’s values replace theirs. An empty cell clears a value, except Password and Active.`}
@@ -97,6 +124,16 @@ function ChoicesCard({ columns, questions, hasSuspicious, choices, disabled, onC
             onChange({ update: String(event.currentTarget.checked) });
           }}
         />
+        {hasNewer || choices.ignore_exported_at !== undefined ? (
+          <CheckField
+            label={t`Overwrite changes made since the export`}
+            hint={t`Subscribers who were deleted or renamed since are added again.`}
+            checked={choices.ignore_exported_at === 'true'}
+            onChange={(event) => {
+              onChange({ ignore_exported_at: String(event.currentTarget.checked) });
+            }}
+          />
+        ) : null}
         {hasSuspicious || choices.accept_suspicious !== undefined ? (
           <CheckField
             label={t`Accept suspicious values`}
@@ -106,6 +143,9 @@ function ChoicesCard({ columns, questions, hasSuspicious, choices, disabled, onC
               onChange({ accept_suspicious: String(event.currentTarget.checked) });
             }}
           />
+        ) : null}
+        {hasUncheckedExpiries || choices.keep_longer_expiries !== undefined ? (
+          <ExpiryQuestion answer={choices.keep_longer_expiries} onChange={onChange} />
         ) : null}
       </fieldset>
     </Card>

@@ -7,7 +7,9 @@ import { columnLabel, fieldLabels } from './words.ts';
 
 /** What does not stop the import, but may surprise. */
 export function Warnings({ report: { columns, counts, warnings = [] } }: { report: ImportReport }) {
-  const unused = columns.flatMap(({ name, field }, index) => (field === null ? [columnLabel(name, index)] : []));
+  const unused = columns.flatMap(({ name, field, is_export_time: isExportTime }, index) =>
+    field === null && isExportTime !== true ? [columnLabel(name, index)] : [],
+  );
   const lines = countLines(counts);
   if (unused.length + lines.length + warnings.length === 0) return null;
   return (
@@ -33,7 +35,7 @@ export function Warnings({ report: { columns, counts, warnings = [] } }: { repor
 
 function countLines(counts: ImportReport['counts']) {
   const { without_password: withoutPassword, without_service: withoutService = 0 } = counts;
-  const { expired = 0, inactive = 0, skipped } = counts;
+  const { expired = 0, inactive = 0, gone = 0, skipped } = counts;
   return [
     withoutPassword > 0 &&
       t`New subscribers without a password, who cannot connect: ${{ count: countText(withoutPassword) }}`,
@@ -41,7 +43,7 @@ function countLines(counts: ImportReport['counts']) {
       t`New or changed subscribers without a service, who get no speed limit, and never expire unless they have a date: ${{ count: countText(withoutService) }}`,
     expired > 0 && t`New or changed subscribers who have expired: ${{ count: countText(expired) }}`,
     inactive > 0 && t`New or changed subscribers who are not active: ${{ count: countText(inactive) }}`,
-    skipped > 0 && t`Skipped subscribers exist with other values, and keep them.`,
+    skipped > gone && t`Skipped subscribers exist with other values, and keep them.`,
   ].filter((line) => line !== false);
 }
 
