@@ -153,6 +153,7 @@ test.each([
   ]);
   await user.click(await button('Import'));
   expect(imports()).toEqual([]);
+  expect(screen.queryByText(/Ready to import/)).toBeNull();
   await user.click(screen.getByLabelText(answer));
   await user.click(await button('Import'));
   await expect.poll(imports).toEqual([{ keep_longer_expiries: value, dry_run: 'false' }]);

@@ -8,13 +8,19 @@ import { ErrorTable, PreviewTable } from './row-tables.tsx';
 import { Warnings } from './warnings.tsx';
 import { actionLabels } from './words.ts';
 
+interface ReportProps {
+  report: ImportReport;
+  /** The question about shorter expiries is open. */
+  needsAnswer: boolean;
+}
+
 /** What an import would do or has done: the answer first, then the counts and the rows. */
-export function Report({ report }: { report: ImportReport }) {
+export function Report({ report, needsAnswer }: ReportProps) {
   const { outcome, counts } = report;
   if (outcome === 'question') return <p role="status">{t`Answer the question above to see the preview.`}</p>;
   return (
     <>
-      <Outcome report={report} />
+      <Outcome report={report} needsAnswer={needsAnswer} />
       {outcome === 'invalid' ? null : <Changes report={report} />}
       <dl className="grid grid-cols-3 gap-3 md:grid-cols-6">
         <Fact label={t`Rows`}>{countText(counts.rows)}</Fact>
@@ -35,7 +41,7 @@ export function Report({ report }: { report: ImportReport }) {
   );
 }
 
-function Outcome({ report: { outcome, counts } }: { report: ImportReport }) {
+function Outcome({ report: { outcome, counts }, needsAnswer }: ReportProps) {
   if (outcome === 'invalid') {
     return (
       <Banner tone="bad" role="alert">{t`Nothing was saved. Correct these rows, and choose the file again.`}</Banner>
@@ -44,7 +50,7 @@ function Outcome({ report: { outcome, counts } }: { report: ImportReport }) {
   if (outcome === 'imported') return <Banner tone="good" role="alert">{t`The import is complete.`}</Banner>;
   return (
     <Banner tone="info" role="status">
-      {previewText(counts)}
+      {needsAnswer ? t`First choose above whether to keep the longer expiries.` : previewText(counts)}
     </Banner>
   );
 }

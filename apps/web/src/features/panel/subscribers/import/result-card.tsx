@@ -21,7 +21,7 @@ interface ResultCardProps extends ReturnType<typeof useImport> {
 
 /** Shows the newest request, so that Import is offered only with the preview of the present choices. */
 export function ResultCard(props: ResultCardProps) {
-  const { request, progress, onCheck } = props;
+  const { request, progress, needsAnswer, onCheck } = props;
   const isImport = request.variables?.isDryRun === false;
   return (
     <Card title={isImport ? t`Import` : t`Preview`} aside={request.isPending ? null : <NextStep {...props} />}>
@@ -36,7 +36,7 @@ export function ResultCard(props: ResultCardProps) {
         ) : null}
         <FormFault fault={shownFault(request.error)} />
         {request.isError && isImport ? <p>{t`Either all rows were saved or none. Check again to see which.`}</p> : null}
-        {request.isSuccess ? <Report report={request.data} /> : null}
+        {request.isSuccess ? <Report report={request.data} needsAnswer={needsAnswer} /> : null}
       </div>
     </Card>
   );
