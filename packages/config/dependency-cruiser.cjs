@@ -16,14 +16,14 @@ const PACKAGE_ORDER = [CONTRACTS, FAILOVER, CLUSTER, PANEL, ADAPTERS, CLI, BFF];
 
 const SAY = `${CONTRACTS}messages/say\\.ts$`;
 const CLUSTER_PORTS = `${CLUSTER}ports/`;
-const PORTS = [CLUSTER_PORTS, `${PANEL}(coa-|idempotency-|import-)?ports\\.ts$`];
+const PORTS = [CLUSTER_PORTS, `${PANEL}(coa-|idempotency-|import-|mass-change-)?ports\\.ts$`];
 const POSTGRES_VALUES = `${FAILOVER}(replication/lsn|versions/postgres-versions)\\.ts$`;
 const FORMATS = `${ADAPTERS}postgres/formats/`;
 const PANEL_STORE = `${ADAPTERS}postgres/panel-store/`;
 const RADIUS_TEXTS = `${ADAPTERS}radius/([^/]+$|conf/|released/)`;
 const ADAPTER = `${ADAPTERS}(?!environment/)([^/]+)/`;
 /** The environment, the log and small helpers. They connect no modules. */
-const SHARED = [`${ADAPTERS}([^/]+\\.ts$|environment/)`, `${PANEL}(caller-address|revocation-ids)\\.ts$`];
+const SHARED = [`${ADAPTERS}([^/]+\\.ts$|environment/)`, `${PANEL}(caller-address|next-turn|revocation-ids)\\.ts$`];
 const DIAGNOSTICS = `${CLI}(doctor/|backup/|(archive|env-file|variables)\\.ts$)`;
 const CLUSTER_COMMANDS = `${CLI}(cluster/|terminal\\.ts$)`;
 const WIRING = [`${BFF}main[^/]*\\.ts$`, `${BFF}context/`];

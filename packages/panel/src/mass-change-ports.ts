@@ -1,5 +1,6 @@
 /** What bulk actions and undos need from the database (docs/mass-changes.md). */
 import type { BulkActionBody, BulkCounts, BulkExample } from '@proxpanel/contracts/panel/bulk-actions';
+import type { Row } from '@proxpanel/contracts/panel/journal-values';
 import type { PageQuery } from '@proxpanel/contracts/panel/records';
 import type { Calendar, Validity } from '@proxpanel/contracts/panel/renewed-expiry';
 import type { SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
@@ -12,9 +13,6 @@ export interface BulkTransaction {
   findExamples(ids: readonly number[], limit: number): Promise<BulkExample[]>;
   audit(changed: number): Promise<void>;
 }
-
-/** Columns of a subscriber, as the change journal writes them in JSON. */
-export type Row = Readonly<Record<string, unknown>>;
 
 /** An insert has no `before`, a deletion no `after`, and an update only the changed columns in both. */
 export interface JournalEntry {

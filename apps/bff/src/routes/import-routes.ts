@@ -3,41 +3,32 @@ import { Readable } from 'node:stream';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ImportLine } from '@proxpanel/contracts/panel/subscriber-import';
 import { importSubscribers, type ImportDeps } from '@proxpanel/panel/import/import-subscribers';
+import type { LargeWork } from '@proxpanel/panel/mass-changes/large-work';
 import { ownerOf } from '@proxpanel/panel/ownership';
 import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
 
-/** Each holds a connection of the panel's pool. */
-const MAX_RUNNING = 3;
-
-interface RouteDeps extends ImportDeps {
-  readonly takesWrites: () => boolean;
-}
-
-export function registerImportRoutes(register: Register, deps: RouteDeps): void {
-  let running = 0;
-  register('importSubscribers', async ({ user, body, query, signal }) => {
-    if (running >= MAX_RUNNING) throw new Fault('BUSY', 'Other imports are running. Try again when they have ended.');
-    running += 1;
-    return streamLines((send) =>
-      importSubscribers(deps, {
-        options: query,
-        actor: user.username,
-        owner: ownerOf(user),
-        read(offset, length) {
-          requireCaller(signal);
-          return body.read(offset, length);
-        },
-        onProgress(progress) {
-          requireCaller(signal);
-          // The read-only guard has only seen the start of this long request.
-          if (!deps.takesWrites())
-            throw new Fault('READ_ONLY', 'This server no longer takes writes. Nothing was saved.');
-          send(progress);
-        },
-      }).finally(() => (running -= 1)),
-    );
-  });
+export function registerImportRoutes(register: Register, deps: ImportDeps & { readonly largeWork: LargeWork }): void {
+  register('importSubscribers', ({ user, body, query, signal }) =>
+    streamLines((send) =>
+      deps.largeWork.run(user.username, (requireWrites) =>
+        importSubscribers(deps, {
+          options: query,
+          actor: user.username,
+          owner: ownerOf(user),
+          read(offset, length) {
+            requireCaller(signal);
+            return body.read(offset, length);
+          },
+          onProgress(progress) {
+            requireCaller(signal);
+            requireWrites();
+            send(progress);
+          },
+        }),
+      ),
+    ),
+  );
 }
 
 function requireCaller(signal: AbortSignal): void {

@@ -1,8 +1,9 @@
 /** Imports subscribers from a file: all rows or none (docs/import.md). Only one batch of rows is in memory. */
-import { IMPORT_SLACK_BYTES, outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
+import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { ImportOptions, ImportProgress, ImportReport } from '@proxpanel/contracts/panel/subscriber-import';
 import type { AwaitCopy, ImportStore } from '../import-ports.ts';
+import { waitForSecondary } from '../mass-changes/batches.ts';
 import type { Owner } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { checkBatch } from './check-batch.ts';
@@ -95,9 +96,7 @@ async function run(
     if (counts.invalid > 0) return 'invalid';
     if (options.dry_run) return 'checked';
     await transaction.save(job.actor, async (done) => {
-      // Every sale would wait behind the queue that the import builds.
-      if (!(await awaitCopy(IMPORT_SLACK_BYTES)))
-        throw new Fault('READ_ONLY', 'This server no longer takes writes. Nothing was saved.');
+      await waitForSecondary(awaitCopy);
       onProgress({ type: 'progress', phase: 'saving', done, total: counts.added + counts.updated });
     });
     return 'imported';

@@ -3,12 +3,9 @@ import { IMPORT_SLACK_BYTES } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { MassProgress } from '@proxpanel/contracts/panel/bulk-actions';
 import type { AwaitCopy } from '../import-ports.ts';
-import { nextTurn } from '../next-turn.ts';
 
 /** A deletion also deletes a row of traffic for each day, and detaches the invoices. */
 const BATCH_ROWS = { update: 500, delete: 100 } as const;
-
-const ROWS_PER_TURN = 100;
 
 export interface Pacing {
   readonly awaitCopy: AwaitCopy;
@@ -31,19 +28,6 @@ export function createBatches({ awaitCopy, isPreview, onProgress }: Pacing, tota
       onProgress({ done, total });
     }
   };
-}
-
-/** Each subscriber of a batch may have a hundred journal entries, so the event loop gets a turn between groups of them. */
-export async function mapInTurns<Item, Result>(
-  items: readonly Item[],
-  work: (item: Item) => Result,
-): Promise<Awaited<Result>[]> {
-  const results: Awaited<Result>[] = [];
-  for (let start = 0; start < items.length; start += ROWS_PER_TURN) {
-    results.push(...(await Promise.all(items.slice(start, start + ROWS_PER_TURN).map(async (item) => work(item)))));
-    await nextTurn();
-  }
-  return results;
 }
 
 /** Without this wait between two batches, every sale would queue behind their WAL. Fault: READ_ONLY. */

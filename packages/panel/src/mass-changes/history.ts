@@ -1,10 +1,7 @@
 /** Reads from a subscriber's journal entries what a change did, and what has happened since. Pure functions. */
 import { isDeepStrictEqual } from 'node:util';
-import type { History, JournalEntry, Row, UndoFacts } from '../mass-change-ports.ts';
-
-export const PASSWORD = 'password_sealed';
-/** The journal's word for a secret whose value it does not keep. */
-export const HIDDEN = 'changed';
+import { HIDDEN, type Row } from '@proxpanel/contracts/panel/journal-values';
+import type { History, JournalEntry, UndoFacts } from '../mass-change-ports.ts';
 
 export const isSame = (left: unknown, right: unknown): boolean => left === right || isDeepStrictEqual(left, right);
 
@@ -63,23 +60,4 @@ export function usernameOf({ present, own, later }: History): string {
   const deletion = [...own, ...later].findLast(({ after }) => after === null);
   const name = (present ?? deletion?.before)?.['username'];
   return typeof name === 'string' ? name : '';
-}
-
-export const fieldNameOf = (column: string): string => (column === PASSWORD ? 'password' : column);
-
-/** Returns a value as the API writes it. A password, even encrypted, is never shown. */
-export function shownValue(column: string, value: unknown): unknown {
-  if (column === PASSWORD) return HIDDEN;
-  const isTime = (column === 'expires_at' || column === 'created_at') && typeof value === 'string';
-  return isTime && Number.isFinite(Date.parse(value)) ? new Date(value).toISOString() : (value ?? null);
-}
-
-/** Returns the columns of `after` in the form of the audit log: `[before, after]`. */
-export function describeChanges(before: Row, after: Row): Record<string, unknown> {
-  return Object.fromEntries(
-    Object.keys(after).map((name) => [
-      fieldNameOf(name),
-      name === PASSWORD ? HIDDEN : [shownValue(name, before[name]), shownValue(name, after[name])],
-    ]),
-  );
 }

@@ -1,18 +1,9 @@
 /** Decides what an undo does with one subscriber (docs/safety.md#undo). Pure functions. */
+import { type Row, HIDDEN, PASSWORD } from '@proxpanel/contracts/panel/journal-values';
 import { groupsOf, SUBSCRIPTION } from '@proxpanel/contracts/panel/field-groups';
 import type { LeftReason } from '@proxpanel/contracts/panel/undo';
-import type { History, Row, UndoFacts, WriterKind } from '../mass-change-ports.ts';
-import {
-  changedSince,
-  expiryMs,
-  HIDDEN,
-  hiddenSecrets,
-  isSame,
-  oldValues,
-  PASSWORD,
-  standingEntries,
-  valuesBefore,
-} from './history.ts';
+import type { History, UndoFacts, WriterKind } from '../mass-change-ports.ts';
+import { changedSince, expiryMs, hiddenSecrets, isSame, oldValues, standingEntries, valuesBefore } from './history.ts';
 
 export interface Left {
   readonly reason: LeftReason;

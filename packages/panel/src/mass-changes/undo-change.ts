@@ -1,10 +1,12 @@
 /** Undoes one transaction's changes to subscribers, in one transaction (docs/mass-changes.md#undo). */
 import { Fault } from '@proxpanel/contracts/fault';
+import type { Row } from '@proxpanel/contracts/panel/journal-values';
 import { MAX_LISTED_LEFT, type UndoBody, type UndoExample, type UndoReply } from '@proxpanel/contracts/panel/undo';
 import type { AwaitCopy } from '../import-ports.ts';
-import type { History, MassChangeStore, Row, UndoTransaction, WantedRow } from '../mass-change-ports.ts';
+import type { History, MassChangeStore, UndoTransaction, WantedRow } from '../mass-change-ports.ts';
+import { mapInTurns } from '../next-turn.ts';
 import type { ColumnSeal } from '../seal-column.ts';
-import { createBatches, mapInTurns, type Pacing } from './batches.ts';
+import { createBatches, type Pacing } from './batches.ts';
 import { isReplacement, valuesBefore } from './history.ts';
 import { addLaterRenewals } from './later-renewals.ts';
 import { planRemoval, planRestore, planRevert, type RenewedTo, type UndoPlan, type UndoRules } from './plan-undo.ts';

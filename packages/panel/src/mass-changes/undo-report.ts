@@ -1,7 +1,8 @@
 /** Collects the outcomes of an undo. It counts all subscribers, and keeps only the first names. */
+import { type Row, describeChanges, fieldNameOf, shownValue } from '@proxpanel/contracts/panel/journal-values';
 import type { UndoExample, UndoReply } from '@proxpanel/contracts/panel/undo';
-import type { History, Row } from '../mass-change-ports.ts';
-import { describeChanges, fieldNameOf, shownValue, usernameOf, valuesBefore } from './history.ts';
+import type { History } from '../mass-change-ports.ts';
+import { usernameOf, valuesBefore } from './history.ts';
 import type { LaterRenewals } from './later-renewals.ts';
 import type { UndoPlan } from './plan-undo.ts';
 

@@ -11,10 +11,9 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { faultsOfConstraints, withAuditRow, type Changing } from './audit.ts';
 import { createBusinessCalendar, readTimeZone } from './business-calendar.ts';
 import { findChangedSince, readJournalFacts } from './import-journal.ts';
+import { BATCH_SETTINGS, lockMassChanges, queryIn } from './mass-changes/transaction.ts';
 import { StagedBatches, type Batch } from './staged-batches.ts';
 
-/** An advisory-lock key; it must be unique among our locks. */
-const IMPORT_LOCK = 7_220_020;
 const VALUES = ['password_sealed', 'service_id', 'reseller_id', 'expires_at', 'is_active', 'fixed_ip', 'note'];
 const COLUMNS = sql.raw(VALUES.join(', '));
 const STAGED_COLUMNS = sql.raw(VALUES.map((name) => `staged.${name}`).join(', '));
@@ -24,12 +23,6 @@ const STAGED_TYPES =
 const DIGESTED_COLUMNS = ['username', ...VALUES].map((name) => `subscribers.${name}`).join(', ');
 const DIGEST = sql.raw(`hashtextextended(ROW(${DIGESTED_COLUMNS})::text, 0)::text`);
 
-// Without statistics of the growing tables, the planner may read a whole table for each batch. Without the time-out, a
-// suspended command would keep its locks.
-const PREPARE = sql`
-  SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off;
-  SET LOCAL idle_in_transaction_session_timeout = '60s'`;
-
 export function createImportStore(pools: Pick<Connections, 'panel' | 'cluster'>): ImportStore {
   const { panel } = pools;
   return {
@@ -38,7 +31,7 @@ export function createImportStore(pools: Pick<Connections, 'panel' | 'cluster'>)
     async transaction(work) {
       const staged = new StagedBatches();
       return withAuditRow(panel, async (db, audit) => {
-        await PREPARE.execute(db);
+        await queryIn(db)(BATCH_SETTINGS);
         return work({
           find: (usernames) => find(db, usernames),
           findChangedSince: (wanted) => findChangedSince(db, wanted),
@@ -47,7 +40,7 @@ export function createImportStore(pools: Pick<Connections, 'panel' | 'cluster'>)
           stage: (rows) => staged.add(rows),
           async save(actor, onSaved) {
             if (staged.isEmpty) return;
-            await lock(db);
+            await lockMassChanges(queryIn(db));
             const changes = { added: 0, updated: 0 };
             for await (const batch of staged.read()) {
               await saveBatch(db, batch).catch(refuseTaken);
@@ -102,12 +95,6 @@ async function findTakenAddresses(db: Changing, rows: readonly PlannedRow[]): Pr
       FROM json_to_recordset(${JSON.stringify(wanted)}) AS wanted (row integer, username text, fixed_ip inet)
      WHERE username <> (SELECT username FROM subscribers WHERE fixed_ip = wanted.fixed_ip)`;
   return (await query.execute(db)).rows;
-}
-
-/** Two imports would wait for each other's rows until one of them timed out. */
-async function lock(db: Changing): Promise<void> {
-  const { rows } = await sql`SELECT WHERE pg_try_advisory_xact_lock(${IMPORT_LOCK})`.execute(db);
-  if (rows.length === 0) throw new Fault('BUSY', 'Another import is being saved. Try again when it has ended.');
 }
 
 async function saveBatch(db: Changing, { json, added, updated }: Batch): Promise<void> {

@@ -1,9 +1,9 @@
 /** Finds the transactions that can be undone. The journal has no index by transaction, which would slow down each write. */
 import { z } from 'zod';
+import { fieldNameOf } from '@proxpanel/contracts/panel/journal-values';
 import { BOOKKEEPING } from '@proxpanel/contracts/panel/field-groups';
 import type { PageQuery } from '@proxpanel/contracts/panel/records';
 import { RECOVERY_FILE_KEY, UNDO_DAYS, type MassChange, type MassChangeList } from '@proxpanel/contracts/panel/undo';
-import { fieldNameOf } from '@proxpanel/panel/mass-changes/history';
 import type { Connections } from '../../connections/connection.ts';
 import { readPruningMark } from '../../journal/journal-state.ts';
 import { AUDIT_ENTITY } from '../../migrations/search-indexes.ts';

@@ -3,9 +3,8 @@
  * (docs/panel.md#the-audit-log).
  */
 import { sql, type RawBuilder } from 'kysely';
+import { type Row, describeChanges, PASSWORD, shownValue } from '@proxpanel/contracts/panel/journal-values';
 import type { AuditEntry } from '@proxpanel/contracts/panel/records';
-import type { Row } from '@proxpanel/panel/mass-change-ports';
-import { describeChanges, PASSWORD, shownValue } from '@proxpanel/panel/mass-changes/history';
 import { IS_MASS_CHANGE } from './audited-writers.ts';
 
 /** Viewers read the audit log too, so an admin's own columns stay out. */

@@ -1,15 +1,15 @@
 /** The statements of an undo. Each handles one batch (docs/safety.md#undo). */
 import pg from 'pg';
+import type { Row } from '@proxpanel/contracts/panel/journal-values';
 import type {
   Acting,
   History,
   Holder,
   JournalEntry,
-  Row,
   UndoTransaction,
   WantedRow,
 } from '@proxpanel/panel/mass-change-ports';
-import { mapInTurns } from '@proxpanel/panel/mass-changes/batches';
+import { mapInTurns } from '@proxpanel/panel/next-turn';
 import { ifDetachedSql, RECOUNT_SQL, saveUndeleted, type Saving } from '../../undelete/save-undeleted.ts';
 import { createBatchedCalendar } from './batched-calendar.ts';
 import type { Pools } from './find-changes.ts';
