@@ -17,6 +17,7 @@ import { ACCESS_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifeti
 import { ApiError, isNotSignedIn } from './errors.ts';
 import { isErrorCode, translatedFault } from './fault-words.ts';
 import { withIdempotencyKey } from './idempotency.ts';
+import { translationOf } from './said.ts';
 
 /** Longer than the server holds a write during a switchover (25 s), plus its longest wait for a secondary (60 s). */
 const PANEL_WRITE_MS = 90_000;
@@ -155,7 +156,11 @@ export function errorOfReply(reply: ErrorReply, status: number, mainServer: stri
   const { error, code, field, reasons, operation_id: operationId } = reply;
   const facts = { code, status, field, reasons, mainServer, operationId };
   const translation = translatedFault(code);
-  return translation === null ? new ApiError(error, facts) : new ApiError(translation, { ...facts, original: error });
+  if (translation === null) return new ApiError(error, facts);
+  // This reason repeats the error's sentence, and may have a translation of its own, which says what is in the way.
+  const inUse = reasons?.find((reason) => reason.code === 'in_use');
+  const exact = inUse === undefined ? null : translationOf(inUse);
+  return exact === null ? new ApiError(translation, { ...facts, original: error }) : new ApiError(exact, facts);
 }
 
 async function sendOnce(endpoint: Endpoint, options: LooseOptions): Promise<Arriving> {

@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { Sentence } from '@proxpanel/contracts/primitives';
 import { say } from '@proxpanel/contracts/messages/say';
 import { dateText } from '../ui/format.ts';
+import { errorOfReply } from './client.ts';
 import { saidText, translationOf } from './said.ts';
 
 const text = '{other} has been silent for {silent_ms}.';
@@ -79,4 +80,12 @@ test.each([
   expect(silent.sentence).toBe(`Silent for ${english}.`);
   expect(translationOf(silent)).toBe(units);
   expect(translationOf(say('Full in {full_in_ms}.', { full_in_ms: ms }))).toBe(ms === 150_000 ? '3 min' : units);
+});
+
+test('a refusal that names what is in the way is shown in its own translation', () => {
+  const locked = say('Other work, such as an import, is changing this subscriber. Try again in a moment.');
+  window.localStorage.setItem('proxpanel.language', 'ar');
+  speakArabic({ [locked.sentence]: 'مشغول' });
+  const error = errorOfReply({ code: 'BUSY', error: locked.sentence, reasons: [{ code: 'in_use', ...locked }] }, 409);
+  expect([error.message, error.original]).toEqual(['مشغول', null]);
 });

@@ -2,7 +2,7 @@
 import type { CreateServiceBody } from '@proxpanel/contracts/panel/services';
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
 import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
-import { withAuditRow } from '@proxpanel/adapters/postgres/panel-store/audit';
+import { withPatientAuditRow } from '@proxpanel/adapters/postgres/panel-store/audit';
 import { SEED_NOTE, seedNote } from './seed-rows.ts';
 
 /** Time limit for one batch, and for the clean-up at the end: a busy machine may be slow. */
@@ -91,7 +91,7 @@ export function createSeedStore({ panel, cluster }: Pick<Connections, 'panel' | 
 
 function prepare(panel: DatabasePool, { services, resellers, passwordHash, actor, audit: said }: SeedSurroundings) {
   const names = services.map(({ name }) => name);
-  return withAuditRow(panel, async (change, audit): Promise<SeedIds> => {
+  return withPatientAuditRow(panel, async (change, audit): Promise<SeedIds> => {
     await change
       .insertInto('services')
       .values([...services])

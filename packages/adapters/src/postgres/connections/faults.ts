@@ -102,6 +102,8 @@ const closed = say('PostgreSQL closed the connection.');
 const shuttingDown = say('PostgreSQL is shutting down and takes no connections.');
 const outOfRoom = say('PostgreSQL takes no connections, because its disk is full.');
 
+export const LOCKED_SENTENCE = say('Other work, such as an import, is using the same records. Try again in a moment.');
+
 export function isTooSlow(error: unknown): boolean {
   return toldFault(error) === tooSlow;
 }
@@ -154,9 +156,7 @@ export function toFault(error: unknown): unknown {
   if (state === '25006')
     return new Fault('READ_ONLY', 'The database is read-only: this server is in recovery.', details);
   if (state === '57014') return new Fault('DATABASE_DOWN', 'PostgreSQL did not answer in time.', details);
-  if (state === '55P03' || state === '40001' || state === '40P01') {
-    return new Fault('BUSY', 'Another operation is using the same rows; try again.', details);
-  }
+  if (state === '55P03' || state === '40001' || state === '40P01') return new Fault('BUSY', LOCKED_SENTENCE, details);
   if (state !== null && unfitStates.has(state)) {
     return new Fault('INVALID_REQUEST', 'The database cannot store one of the values.', details);
   }

@@ -16,7 +16,7 @@ import type { OpenSealed } from '../lost-rows/mains-lookups.ts';
 import { openMainsTable, type Catalog } from '../lost-rows/mains-table.ts';
 import { sessionsIn } from '../lost-rows/session-subscribers.ts';
 import { accountsIn } from './added-accounts.ts';
-import { withAuditRow } from './audit.ts';
+import { withPatientAuditRow } from './audit.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
 import { ADDED_SQL, asAddedRow, KEYS_SQL, recordsIn, type StoredAddition } from './row-records.ts';
 
@@ -59,7 +59,7 @@ export function createAddedRows(
     findKeys: (ids) => panel.query<RequestKey>(KEYS_SQL, [ids]),
     findOrigins: (ids) => findOrigins(panel, ids),
     change: (listId, work, call = {}) =>
-      withAuditRow(panel, async (db, audit) => {
+      withPatientAuditRow(panel, async (db, audit) => {
         const query: Session['query'] = async <Row extends object>(text: string, values: readonly unknown[] = []) =>
           (await db.executeQuery<Row>(CompiledQuery.raw(text, [...values]))).rows;
         await query('SELECT pg_advisory_xact_lock($1)', [ADDING_LOCK]);

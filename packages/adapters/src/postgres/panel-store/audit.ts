@@ -10,21 +10,53 @@ import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
 import type { AuditedAct, AuditTrail } from '@proxpanel/panel/ports';
 import { withPendingKey } from './idempotency-keys.ts';
+import { retryWhileLocked } from './lock-waits.ts';
 import { outcomeUnknown } from '../connections/outcome-unknown.ts';
 
 export type Changing = Transaction<Tables>;
 /** Writes one row of the audit log for each act. */
 export type Audit = (...acts: AuditedAct[]) => Promise<void>;
+type Work<Result> = (db: Changing, audit: Audit) => Promise<Result>;
+type IsLost = Parameters<typeof withPendingKey>[2];
+
+/** Just below the time limit of a statement, so that a lock gives BUSY and not DATABASE_DOWN. */
+const PATIENT_LOCK_TIMEOUT_MS = 4_500;
 
 /**
  * Runs `work` and writes its row of the audit log and its idempotency key in one transaction. So all are saved, or none.
  *
  * After a fault, nothing was saved. There is one exception: DATABASE_DOWN with the reason `outcome_unknown`.
+ *
+ * If `work` meets a lock, it is rolled back and runs again, so it must change nothing but the database.
+ *
+ * @throws Fault BUSY if the lock stays for about a second.
  */
-export async function withAuditRow<Result>(
+export function withAuditRow<Result>(panel: DatabasePool, work: Work<Result>): Promise<Result> {
+  return retryWhileLocked(panel, (lockTimeoutMs) => runTransaction(panel, work, lockTimeoutMs));
+}
+
+/**
+ * Like `withAuditRow`, but runs `work` only once, and waits longer for a lock. It is for large work, and for work with an effect
+ * outside the database.
+ */
+export function withPatientAuditRow<Result>(panel: DatabasePool, work: Work<Result>, isLost?: IsLost): Promise<Result> {
+  return runTransaction(panel, work, PATIENT_LOCK_TIMEOUT_MS, isLost);
+}
+
+/** Lets the rest of a transaction of `withAuditRow` wait as long as one of `withPatientAuditRow`. */
+export function bePatient(db: Changing): Promise<void> {
+  return setLockTimeout(db, PATIENT_LOCK_TIMEOUT_MS);
+}
+
+async function setLockTimeout(db: Changing, ms: number): Promise<void> {
+  await sql`SET LOCAL lock_timeout = ${sql.lit(ms)}`.execute(db);
+}
+
+async function runTransaction<Result>(
   panel: DatabasePool,
-  work: (db: Changing, audit: Audit) => Promise<Result>,
-  isLost?: Parameters<typeof withPendingKey>[2],
+  work: Work<Result>,
+  lockTimeoutMs: number,
+  isLost?: IsLost,
 ): Promise<Result> {
   const address = callerAddress.getStore();
   let committing = false;
@@ -38,7 +70,9 @@ export async function withAuditRow<Result>(
       }));
       await db.insertInto('audit_log').values(rows).execute();
     };
-    const result = await withPendingKey(db, () => work(db, audit), isLost);
+    // The limit begins after the wait for the idempotency key, which has its own.
+    const limited = (): Promise<Result> => setLockTimeout(db, lockTimeoutMs).then(() => work(db, audit));
+    const result = await withPendingKey(db, limited, isLost);
     committing = true;
     return result;
   };
@@ -157,7 +191,7 @@ function constrainedColumns({ constraint = '', table = '' }: pg.DatabaseError): 
 export function createAuditTrail(panel: DatabasePool): AuditTrail {
   return {
     around: (act, work) =>
-      withAuditRow(
+      withPatientAuditRow(
         panel,
         async (_change, audit) => {
           await audit(act);

@@ -1,9 +1,10 @@
 /** Reads and writes transactions, invoices and the audit log. These lists only grow, and the newest rows are read first. */
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RecordStore } from '@proxpanel/panel/ports';
-import { withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
+import { bePatient, withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
 import { listAudit, listAuditActors } from './audit-search.ts';
 import { listInvoices, streamInvoices, totalInvoices, withNumber } from './invoice-search.ts';
+import { refuseLockedSubscriber } from './lock-waits.ts';
 import { readNewestFirst } from './newest-first.ts';
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -43,6 +44,8 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
     insertInvoice: (body, actor) =>
       withAuditRow(panel, async (change, audit) => {
         const names = await namesForInvoice(change, body.subscriber_id);
+        // A repeat after the insert would skip an invoice number.
+        await bePatient(change);
         const values = { ...body, ...names, due_at: asWritten(body.due_at) };
         const { id } = await change.insertInto('invoices').values(values).returning('id').executeTakeFirstOrThrow();
         await audit({ actor, action: 'create', entity: 'invoice', entityId: id, changes: values });
@@ -97,7 +100,8 @@ async function namesForInvoice(
     .select(['username as subscriber_name', 'services.name as service_name'])
     .where('subscribers.id', '=', id)
     .forShare('subscribers')
-    .executeTakeFirst();
+    .executeTakeFirst()
+    .catch(refuseLockedSubscriber);
   if (row === undefined) {
     throw new Fault('INVALID_REQUEST', 'There is no such subscriber.', { field: 'subscriber_id' });
   }

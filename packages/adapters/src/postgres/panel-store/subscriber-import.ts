@@ -8,7 +8,7 @@ import type { Conflict, ImportCatalog, ImportStore, PlannedRow, StoredSubscriber
 import type { Owner } from '@proxpanel/panel/ports';
 import type { Connections } from '../connections/connection.ts';
 import type { DatabasePool } from '../connections/pool.ts';
-import { faultsOfConstraints, withAuditRow, type Changing } from './audit.ts';
+import { faultsOfConstraints, withPatientAuditRow, type Changing } from './audit.ts';
 import { createBusinessCalendar, readTimeZone } from './business-calendar.ts';
 import { findChangedSince, readJournalFacts } from './import-journal.ts';
 import { BATCH_SETTINGS, lockMassChanges, queryIn } from './mass-changes/transaction.ts';
@@ -30,7 +30,7 @@ export function createImportStore(pools: Pick<Connections, 'panel' | 'cluster'>)
     readCatalog: (owner) => panel.guard(() => readCatalog(panel, owner)),
     async transaction(work) {
       const staged = new StagedBatches();
-      return withAuditRow(panel, async (db, audit) => {
+      return withPatientAuditRow(panel, async (db, audit) => {
         await queryIn(db)(BATCH_SETTINGS);
         return work({
           find: (usernames) => find(db, usernames),

@@ -11,6 +11,7 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
+import { refuseLockedSubscriber } from './lock-waits.ts';
 import { readSignInFacts } from './sign-in-facts.ts';
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -135,8 +136,8 @@ function remove(panel: DatabasePool, { id, rowVersion, owner }: RowTarget, actor
 /** Reads the row and locks it. Until the end of the transaction, nobody else can change it. */
 async function lock(change: Changing, id: number, owner: Owner) {
   await find(change, id, owner);
-  const row = await change.selectFrom('subscribers').selectAll().where('id', '=', id).forUpdate().executeTakeFirst();
-  return requireRow(row, 'subscriber');
+  const query = change.selectFrom('subscribers').selectAll().where('id', '=', id).forUpdate();
+  return requireRow(await query.executeTakeFirst().catch(refuseLockedSubscriber), 'subscriber');
 }
 
 /**

@@ -11,7 +11,7 @@ import type { CoaStore, RouterTarget } from '@proxpanel/panel/coa-ports';
 import { unlessTableMissing } from '../../connections/before-migration.ts';
 import type { DatabasePool } from '../../connections/pool.ts';
 import { onlyRow } from '../../connections/session.ts';
-import { requireRow, withAuditRow } from '../audit.ts';
+import { requireRow, withPatientAuditRow } from '../audit.ts';
 import { recordTarget } from './record-answers.ts';
 import { describeSessions, IS_WANTED, QUEUE, withAnyBinding, type Binding } from './session-sql.ts';
 import { disconnectSubscriber, readSubscriberSessions, rowsOf } from './subscriber-sessions.ts';
@@ -112,7 +112,7 @@ async function readStatus(panel: DatabasePool): Promise<CoaStatus> {
 }
 
 function settleHeld(panel: DatabasePool, { action, until }: SettleHeldBody, actor: string): Promise<{ count: number }> {
-  return withAuditRow(panel, async (db, audit) => {
+  return withPatientAuditRow(panel, async (db, audit) => {
     await rowsOf(db, LOCK_QUEUE, []);
     const { length: count } = await rowsOf(db, SETTLE_SQL, [action === 'send', new Date(until).toISOString()]);
     if (count > 0) await audit({ actor, action, entity: 'held_disconnects', entityId: count, changes: { count } });
@@ -121,7 +121,7 @@ function settleHeld(panel: DatabasePool, { action, until }: SettleHeldBody, acto
 }
 
 function recordTest(panel: DatabasePool, target: RouterTarget, answer: CoaAnswer, actor: string): Promise<CoaTest> {
-  return withAuditRow(panel, async (db, audit) => {
+  return withPatientAuditRow(panel, async (db, audit) => {
     await rowsOf(db, LOCK_QUEUE, []);
     await recordTarget({ query: (text, values = []) => rowsOf(db, text, values) }, target, [answer]);
     const { routerId, address, port } = target;

@@ -4,7 +4,7 @@ import { Fault } from '@proxpanel/contracts/fault';
 import type { Acting } from '@proxpanel/panel/mass-change-ports';
 import type { DatabasePool } from '../../connections/pool.ts';
 import type { Session } from '../../connections/session.ts';
-import { withAuditRow, type Audit, type Changing } from '../audit.ts';
+import { withPatientAuditRow, type Audit, type Changing } from '../audit.ts';
 
 export type Query = Session['query'];
 
@@ -13,11 +13,11 @@ const MASS_CHANGE_LOCK = 7_220_020;
 
 /**
  * Without statistics of the growing tables, the planner may read a whole table for each batch. Without the idle time-out, a suspended
- * command would keep its locks. The wait for a row outlasts `deadlock_timeout`, and ends before the statement's time does.
+ * command would keep its locks.
  */
 export const BATCH_SETTINGS = `
   SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; SET LOCAL enable_mergejoin = off;
-  SET LOCAL idle_in_transaction_session_timeout = '60s'; SET LOCAL lock_timeout = '3s'`;
+  SET LOCAL idle_in_transaction_session_timeout = '60s'`;
 
 export const queryIn =
   (db: Changing): Query =>
@@ -48,7 +48,7 @@ export function inMassTransaction<Result>(
     if (!isPreview) await lockMassChanges(query);
     return work({ db, query, audit });
   };
-  if (!isPreview) return withAuditRow(panel, run);
+  if (!isPreview) return withPatientAuditRow(panel, run);
   const readOnly = panel.db.transaction().setAccessMode('read only');
   return panel.guard(() => readOnly.execute((db) => run(db, () => Promise.resolve())));
 }
