@@ -67,7 +67,7 @@ test('each kind of write that meets a lock gets BUSY', async () => {
     INSERT INTO subscribers (username, reseller_id, service_id) VALUES ('imported', ${String(rob.id)}, ${String(serviceId)})`);
   const writes = [
     subscribers.remove({ id, rowVersion: 0, owner: null }, 'ann'),
-    createRecordStore(panel).insertInvoice({ subscriber_id: id, amount_minor: 1, status: 'open', due_at: null }, 'ann'),
+    createRecordStore(panel).insertInvoice({ subscriber_id: id, amount_minor: 1, due_at: null }, 'ann'),
     subscribers.insert({ username: 'robs', reseller_id: rob.id }, 'ann'),
     add('imported'),
     createServiceStore(panel).remove(serviceId, 0, 'ann'),
