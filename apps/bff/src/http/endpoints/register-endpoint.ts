@@ -14,6 +14,7 @@ import { answerOnce } from './answer-once.ts';
 import { answerWhenCopied, type CopyWaitDeps } from './answer-when-copied.ts';
 import type { ForwardedCall, Register, RegisterOptions } from './call.ts';
 import { compressReply, mayCompress } from './compress-reply.ts';
+import { createDownloadLimits, type LimitDownload } from './downloads.ts';
 import type { EndpointRegistry } from './endpoint-registry.ts';
 import { markAuthenticated } from '../connections/connections.ts';
 import type { Relay } from '../forwarding/writes/relay.ts';
@@ -72,6 +73,7 @@ const verbs = { GET: 'get', POST: 'post', PUT: 'put', PATCH: 'patch', DELETE: 'd
 const CALLABLE_BEFORE_JOIN: ReadonlySet<EndpointName> = new Set(['join', 'preflight']);
 
 export function createRegistrar(router: Router, registry: EndpointRegistry, deps: RegistrarDeps): Register {
+  const limitDownload = createDownloadLimits();
   return (name, handler, options = {}) => {
     registry.add(name);
     const endpoint: Endpoint = endpoints[name];
@@ -81,7 +83,12 @@ export function createRegistrar(router: Router, registry: EndpointRegistry, deps
     const compresses = mayCompress(endpoint);
     router[verbs[endpoint.method]](endpoint.path, async (request, response) => {
       const admitted = await admit(name, endpoint, request, response, deps);
-      const reply = await answer({ name, endpoint, work, options }, admitted, { request, response }, deps);
+      const reply = await answer(
+        { name, endpoint, work, options, limitDownload },
+        admitted,
+        { request, response },
+        deps,
+      );
       if (reply instanceof StreamReply) await sendStream(response, reply);
       else {
         const sent = compresses ? compressReply(reply, request) : reply;
@@ -96,6 +103,7 @@ interface Route {
   readonly endpoint: Endpoint;
   readonly work: (call: unknown) => Promise<unknown>;
   readonly options: RegisterOptions;
+  readonly limitDownload: LimitDownload;
 }
 
 interface Exchange {
@@ -149,7 +157,8 @@ async function answer(
     const result = await (endpoint.method === 'GET'
       ? route.work(call)
       : answerWhenCopied(deps.copyWait, { endpoint, body }, write));
-    if (result instanceof StreamReply) return beginStream(result);
+    if (result instanceof StreamReply)
+      return beginStream(route.limitDownload(result, caller.user?.username ?? '', response));
     return result instanceof RawReply ? result : RawReply.json(result);
   });
 }
