@@ -552,9 +552,6 @@ importers:
       csv-parse:
         specifier: 7.0.3
         version: 7.0.3(patch_hash=7b7f8e9d37f4e3580810faa022f821a596248fdef2b5a326e08898ef17f82f7b)
-      csv-stringify:
-        specifier: ^6.9.0
-        version: 6.9.0
       express-rate-limit:
         specifier: 8.7.6
         version: 8.7.6(express@5.3.0(supports-color@7.2.0))(supports-color@7.2.0)
@@ -595,6 +592,9 @@ importers:
       '@types/node':
         specifier: ^26.6.13
         version: 26.6.13
+      csv-stringify:
+        specifier: ^6.9.0
+        version: 6.9.0
       vitest:
         specifier: 5.1.2
         version: 5.1.2(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(happy-dom@21.1.2)(msw@3.0.13(@types/node@26.6.13)(@typescript/typescript6@6.0.2)(graphql@16.16.0)(supports-color@7.2.0)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)))(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))

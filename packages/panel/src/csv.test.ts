@@ -1,3 +1,4 @@
+import { stringify } from 'csv-stringify/sync';
 import { expect, test } from 'vitest';
 import { csvFile, csvLines } from './csv.ts';
 import { countTurns } from './testing/turns.ts';
@@ -9,6 +10,15 @@ test('no part of a text becomes a formula, also where semicolons part the cells'
 
 test('the wide forms of these characters begin no formula either', () => {
   for (const sign of '＝＋－＠') expect(csvLines([[`${sign}1+1`, `x;${sign}1`]])).toBe(`'${sign}1+1,x;'${sign}1\r\n`);
+});
+
+test('cells are quoted as a CSV library quotes them', () => {
+  const parts = ['', 'a', ' ', '"', ',', ';', "'", '\\', '\t', '\r', '\n', 'ع'];
+  const rows = parts.flatMap((first) =>
+    parts.map((second) => [`x${first}${second}`, `${first.trim()}${second.trim()}`, 1.5]),
+  );
+  expect(csvLines(rows)).toBe(stringify(rows, { record_delimiter: '\r\n', quoted_match: /[\r\n]/ }));
+  expect(csvLines([[-1, 0, true, false]])).toBe("'-1,0,true,false\r\n");
 });
 
 test('a file without rows still names its columns, and a database that is down sends no part of a file', async () => {

@@ -1,6 +1,7 @@
 /** Exports invoices as CSV, while they are read (docs/panel.md#invoices). */
 import type { InvoiceFilters } from '@proxpanel/contracts/panel/invoice-search';
-import { csvFile, type CsvCell } from './csv.ts';
+import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import { csvFile } from './csv.ts';
 import type { RecordStore, SettingsStore } from './ports.ts';
 
 const COLUMNS = [
@@ -20,15 +21,15 @@ interface ExportDeps {
   readonly settings: Pick<SettingsStore, 'read'>;
 }
 
-type Line = Partial<Record<(typeof COLUMNS)[number], CsvCell | undefined>>;
-
 /** Faults while it runs: DATABASE_DOWN. */
-export function exportInvoices(deps: ExportDeps, filters: InvoiceFilters): AsyncGenerator<string> {
-  return csvFile(COLUMNS, readLines(deps, filters));
-}
-
-async function* readLines({ records, settings }: ExportDeps, filters: InvoiceFilters): AsyncGenerator<Line[]> {
+export async function* exportInvoices(
+  { records, settings }: ExportDeps,
+  filters: InvoiceFilters,
+): AsyncGenerator<string> {
   const { currency } = (await settings.read()).settings;
-  for await (const invoices of records.streamInvoices(filters))
-    yield invoices.map((invoice) => ({ ...invoice, amount: (invoice.amount_minor / 100).toFixed(2), currency }));
+  yield* csvFile(COLUMNS, records.streamInvoices(filters), {
+    number: (invoice) => invoiceNumberOf(invoice.id),
+    amount: (invoice) => (invoice.amount_minor / 100).toFixed(2),
+    currency: () => currency,
+  });
 }

@@ -87,6 +87,11 @@ export type SubscriberValues = Omit<ChangeSubscriberBody, 'row_version' | 'passw
   readonly password_sealed?: Buffer | undefined;
 };
 
+export type ExportedSubscriber = Omit<
+  Subscriber,
+  'has_password' | 'service_id' | 'reseller_id' | 'updated_at' | 'row_version'
+>;
+
 /**
  * Each method that changes a row also writes a row of the audit log, in the same transaction. The stores of services,
  * routers, resellers, records, bandwidth rules and settings below do the same, and have the same faults.
@@ -97,8 +102,10 @@ export type SubscriberValues = Omit<ChangeSubscriberBody, 'row_version' | 'passw
 export interface SubscriberStore {
   /** Throws INVALID_REQUEST if the cursor is not valid. */
   list(query: ListSubscribersQuery, owner: Owner): Promise<SubscriberListReply>;
-  /** Returns all matching subscribers, sorted by name, a few hundred at a time. Stops reading when the caller stops. */
-  stream(filters: SubscriberFilters, owner: Owner): AsyncIterable<readonly Subscriber[]>;
+  /** Returns all matching subscribers, sorted by name, in batches. Stops reading when the caller stops. */
+  stream(filters: SubscriberFilters, owner: Owner): AsyncIterable<readonly ExportedSubscriber[]>;
+  /** Returns a time such that each change which a later `stream` lacks has a later time in the change journal. */
+  exportTime(): Promise<string>;
   find(id: number, owner: Owner): Promise<Subscriber>;
   insert(values: SubscriberValues & { readonly username: string }, actor: string): Promise<Subscriber>;
   update(target: RowTarget, values: SubscriberValues, actor: string): Promise<Subscriber>;
@@ -165,6 +172,8 @@ export interface ResellerStore {
   ): Promise<Reseller>;
 }
 
+export type ExportedInvoice = Omit<Invoice, 'number' | 'row_version'>;
+
 /**
  * The lists have the newest rows first. A cursor marks the last row of the previous page, and the next page begins after it.
  * A cursor of another list causes INVALID_REQUEST.
@@ -177,7 +186,7 @@ export interface RecordStore {
   insertTransaction(body: BodyOf<'createTransaction'>, actor: string): Promise<ReplyOf<'createTransaction'>>;
   listInvoices(query: ListInvoicesQuery): Promise<ReplyOf<'listInvoices'>>;
   /** Returns all matching invoices in batches, newest first. Stops reading when the caller stops. */
-  streamInvoices(filters: InvoiceFilters): AsyncIterable<readonly Invoice[]>;
+  streamInvoices(filters: InvoiceFilters): AsyncIterable<readonly ExportedInvoice[]>;
   totalInvoices(filters: InvoiceFilters): Promise<InvoiceTotals>;
   findInvoice(id: number): Promise<Invoice>;
   /** Throws INVALID_REQUEST when there is no such subscriber. */

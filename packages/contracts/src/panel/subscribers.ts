@@ -98,6 +98,9 @@ export const exportSubscribersQuerySchema = z.object({
   ...filters,
   /** Adds a last column. Not the default, because readers such as COPY refuse a column that they do not expect. */
   with_fixed_ip: flagSchema.optional(),
+  with_exported_at: flagSchema
+    .optional()
+    .describe('Add the column `exported_at`, with which an import keeps later changes.'),
   bom: bomSchema,
 });
 export type SubscriberFilters = z.infer<typeof exportSubscribersQuerySchema>;

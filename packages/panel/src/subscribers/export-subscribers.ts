@@ -18,11 +18,16 @@ const COLUMNS = [
 ] as const satisfies readonly (keyof Subscriber)[];
 
 /** Faults while it runs: DATABASE_DOWN. */
-export function exportSubscribers(
-  deps: { readonly subscribers: Pick<SubscriberStore, 'stream'> },
+export async function* exportSubscribers(
+  { subscribers }: { readonly subscribers: Pick<SubscriberStore, 'stream' | 'exportTime'> },
   user: User,
   filters: SubscriberFilters,
 ): AsyncGenerator<string> {
-  const columns = filters.with_fixed_ip === true ? ([...COLUMNS, 'fixed_ip'] as const) : COLUMNS;
-  return csvFile(columns, deps.subscribers.stream(filters, ownerOf(user)));
+  const exportedAt = filters.with_exported_at === true ? await subscribers.exportTime() : null;
+  const columns = [
+    ...COLUMNS,
+    ...(exportedAt === null ? [] : (['exported_at'] as const)),
+    ...(filters.with_fixed_ip === true ? (['fixed_ip'] as const) : []),
+  ];
+  yield* csvFile(columns, subscribers.stream(filters, ownerOf(user)), { exported_at: () => exportedAt });
 }

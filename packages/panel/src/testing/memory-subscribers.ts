@@ -33,6 +33,7 @@ export function memorySubscribers(fault: () => Fault | null): SubscriberStore {
       check();
       yield of(owner).filter(({ username }) => username.includes(search));
     },
+    exportTime: async () => new Date().toISOString(),
     async find(id, owner) {
       check();
       return find(id, owner);

@@ -80,6 +80,14 @@ test('the export adds the address on request', async () => {
   expect(text).toMatch(/^id,.*,created_at,fixed_ip\r\n\d+,shop,.*,10\.20\.0\.15\r\n$/);
 });
 
+test('the export adds its time on request, before the address', async () => {
+  const filters = { search: ADDRESS, with_fixed_ip: true, with_exported_at: true };
+  const pieces = await Array.fromAsync(exportSubscribers({ subscribers }, { username: 'ann', role: 'admin' }, filters));
+  expect(pieces.join('')).toMatch(
+    /,created_at,exported_at,fixed_ip\r\n\d+,shop,.*Z,[\d-]+T[\d:.]+Z,10\.20\.0\.15\r\n$/,
+  );
+});
+
 test('another program sets, changes and removes an address in radreply', async () => {
   await database.newAudit();
   await insertReply('home', '10.20.0.016');

@@ -7,12 +7,14 @@ import {
   type ListInvoicesQuery,
 } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf, type Invoice, type PageQuery } from '@proxpanel/contracts/panel/records';
+import type { ExportedInvoice } from '@proxpanel/panel/ports';
 import { escapeLike } from '../connections/escape-like.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { INVOICE_NAME } from '../migrations/search-indexes.ts';
 import { withinDays } from './business-calendar.ts';
 import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
-import { readNewestFirst } from './newest-first.ts';
+import { readNewestFirst, type PageClauses } from './newest-first.ts';
+import { columnOrNull, readColumns, type ColumnKinds } from './read-columns.ts';
 import { conditions } from './subscriber-queries.ts';
 
 /**
@@ -23,6 +25,16 @@ const FEW_SUBSCRIBERS = { page: 1_000, all: 20_000 } as const;
 /** So many of the newest invoices are tried for a page. */
 const NEWEST_ROWS = 5_000;
 const EXPORT_ROWS = 1_000;
+const EXPORTED_COLUMNS: ColumnKinds<ExportedInvoice> = {
+  id: 'plain',
+  subscriber_id: 'plain',
+  subscriber_name: 'plain',
+  service_name: 'plain',
+  amount_minor: 'plain',
+  status: 'plain',
+  issued_at: 'time',
+  due_at: 'time',
+};
 
 type Db = DatabasePool['db'];
 type InvoicePage = { rows: Invoice[]; next: string | null };
@@ -109,12 +121,19 @@ export function listInvoices(panel: DatabasePool, query: ListInvoicesQuery): Pro
 }
 
 /** Each batch is a query of its own, so none stays open if the caller reads slowly. */
-export async function* streamInvoices(panel: DatabasePool, filters: InvoiceFilters): AsyncGenerator<Invoice[]> {
+export async function* streamInvoices(panel: DatabasePool, filters: InvoiceFilters): AsyncGenerator<ExportedInvoice[]> {
   const parts = await panel.guard(() => conditionsOf(panel, filters));
+  const serviceName = await columnOrNull(panel, 'invoices', 'service_name');
+  const read = ({ after, orderBy, limit }: PageClauses): Promise<ExportedInvoice[]> => {
+    const query = sql`
+      SELECT id, subscriber_id, subscriber_name, ${serviceName} AS service_name, amount_minor, status, issued_at, due_at
+        FROM invoices WHERE ${allOf([...parts, after])} ORDER BY ${orderBy} LIMIT ${limit}`;
+    return readColumns(panel, query, EXPORTED_COLUMNS);
+  };
+  const list = { name: 'invoices', time: parts.length === 0 ? undefined : 'issued_at' } as const;
   let cursor: string | undefined;
   do {
-    const page = { cursor, limit: EXPORT_ROWS };
-    const { rows, next } = await panel.guard(() => readPage(panel.db, parts, page));
+    const { rows, next } = await readNewestFirst(list, { cursor, limit: EXPORT_ROWS }, read);
     yield rows;
     cursor = next ?? undefined;
   } while (cursor !== undefined);

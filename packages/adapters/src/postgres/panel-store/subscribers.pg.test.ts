@@ -237,6 +237,24 @@ test('an export of more than one batch has every row once, by name', async () =>
   expect((await ask({ search: 'bulk-', limit: 1 })).matches).toEqual({ count: 1_000, more: true });
 });
 
+test('an export has the same values as the list', async () => {
+  const times = [
+    '2027-04-03 08:30:00',
+    '2027-04-03 08:30:00.5',
+    '2027-04-03 08:30:00.25',
+    '1969-12-31 23:59:59.125',
+    '10000-01-01',
+  ];
+  await database.server.query(
+    `INSERT INTO subscribers (username, expires_at, service_id, reseller_id, note, fixed_ip)
+     SELECT 'same-' || n, (time || '+00')::timestamptz, $2, $3, $4, '10.1.0.0'::inet + n FROM unnest($1::text[]) WITH ORDINALITY AS given (time, n)`,
+    [times, gold, rob, `"ملاحظة"\\\n${HOSTILE_TEXTS.join()}`],
+  );
+  await subscribers.insert({ username: 'same-empty' }, 'ann');
+  const exported = (await Array.fromAsync(subscribers.stream({ search: '' }, null))).flat();
+  expect((await ask({ sort: 'username' })).subscribers).toMatchObject(exported);
+});
+
 test('usage is what accounting has counted, newest day first', async () => {
   const { id } = await subscribers.insert({ username: 'used' }, 'ann');
   await database.server.query(

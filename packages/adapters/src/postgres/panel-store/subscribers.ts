@@ -1,7 +1,7 @@
 /** The panel's subscribers, in the local database. */
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
-import type { Owner, RowTarget, SubscriberStore, SubscriberValues } from '@proxpanel/panel/ports';
+import type { ExportedSubscriber, Owner, RowTarget, SubscriberStore, SubscriberValues } from '@proxpanel/panel/ports';
 import {
   differences,
   faultsOfConstraints,
@@ -11,6 +11,8 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
+import { readExportTime } from './export-time.ts';
+import { streamSubscribers } from './subscriber-export.ts';
 import { refuseLockedSubscriber } from './lock-waits.ts';
 import { readSignInFacts } from './sign-in-facts.ts';
 import { requireReseller } from './users.ts';
@@ -19,7 +21,6 @@ import { conditions, listSubscribers, subscriberRows, type OwnerId } from './sub
 import { unlessTableMissing } from '../connections/before-migration.ts';
 
 const USAGE_DAYS = 62;
-const EXPORT_ROWS = 500;
 
 type Db = DatabasePool['db'];
 
@@ -29,6 +30,7 @@ export function createSubscriberStore(panel: DatabasePool): SubscriberStore {
   return {
     list: (query, owner) => panel.guard(async () => listSubscribers(db, query, await ownerIdOf(db, owner))),
     stream: (filters, owner) => stream(panel, filters, owner),
+    exportTime: () => readExportTime(panel),
     find: (id, owner) => panel.guard(() => find(db, id, owner)),
     insert: (values, actor) =>
       withAuditRow(panel, async (change, audit) => {
@@ -140,32 +142,13 @@ async function lock(change: Changing, id: number, owner: Owner) {
   return requireRow(await query.executeTakeFirst().catch(refuseLockedSubscriber), 'subscriber');
 }
 
-/**
- * Reads subscribers by name, a few hundred at a time. Each query begins after the last name of the query before. So if the
- * caller reads slowly, no query stays open.
- */
 async function* stream(
   panel: DatabasePool,
   filters: SubscriberFilters,
   owner: Owner,
-): AsyncGenerator<readonly Subscriber[]> {
+): AsyncGenerator<readonly ExportedSubscriber[]> {
   const whose = await panel.guard(async () => conditions(panel.db, filters, await ownerIdOf(panel.db, owner)));
-  let after = '';
-  for (;;) {
-    const last = after;
-    const rows = await panel.guard(() =>
-      subscriberRows(panel.db)
-        .where('subscribers.username', '>', last)
-        .where(whose)
-        .orderBy('subscribers.username')
-        .limit(EXPORT_ROWS)
-        .execute(),
-    );
-    if (rows.length > 0) yield rows;
-    const end = rows.at(-1);
-    if (end === undefined || rows.length < EXPORT_ROWS) return;
-    after = end.username;
-  }
+  yield* streamSubscribers(panel, whose);
 }
 
 /**
