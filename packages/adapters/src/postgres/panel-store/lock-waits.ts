@@ -8,8 +8,10 @@ import { say } from '@proxpanel/contracts/messages/say';
 import { LOCKED_SENTENCE, sqlState } from '../connections/faults.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 
-/** Any number of writes may wait this long, because a hundred of them pass through the pool in half a second. */
+/** A write may wait this long outside the queue. */
 const SHORT_WAIT_MS = 20;
+/** Unless others are queued already: the short waits of hundreds would fill the pool for seconds. 0 would mean no limit. */
+const NO_WAIT_MS = 1;
 /**
  * PostgreSQL looks for a deadlock after 1 s of waiting, and ends the transaction that looks. A small write must give way before that,
  * although one row can cost it two waits: for its place in the row's queue, and for the row.
@@ -50,20 +52,21 @@ const queues = new WeakMap<DatabasePool, Queue>();
  */
 export async function retryWhileLocked<Result>(panel: DatabasePool, attempt: Attempt<Result>): Promise<Result> {
   const startedMs = panel.clock.steadyMs();
-  const first = await tryOnce(panel, attempt, SHORT_WAIT_MS);
-  if ('result' in first) return first.result;
   const queue = queues.getOrInsertComputed(panel, () => ({ limit: pLimit(MAX_WAITING), refusals: 0 }));
+  const first = await tryOnce(panel, attempt, queue.limit.pendingCount > 0 ? NO_WAIT_MS : SHORT_WAIT_MS);
+  if ('result' in first) return first.result;
   if (queue.limit.pendingCount >= MAX_QUEUED) throw first.refusal;
   const refusalsBefore = queue.refusals;
-  const hasWaited = (ms: number): boolean => panel.clock.steadyMs() - startedMs >= ms;
+  const hasWaited = (ms: number, sinceMs = startedMs): boolean => panel.clock.steadyMs() - sinceMs >= ms;
   return queue.limit(async () => {
+    const turnMs = panel.clock.steadyMs();
     for (;;) {
       // If the writes ahead have waited in vain, a long wait for each one behind them would add up to minutes. If they got through,
       // the queue is only long, as when a program adds many subscribers to one reseller.
       const isStuck = queue.refusals > refusalsBefore && hasWaited(ROW_PATIENCE_MS);
       const outcome = await tryOnce(panel, attempt, isStuck ? SHORT_WAIT_MS : LONG_WAIT_MS);
       if ('result' in outcome) return outcome.result;
-      if (!hasWaited(ROW_PATIENCE_MS)) continue;
+      if (!isStuck && !hasWaited(ROW_PATIENCE_MS, turnMs)) continue;
       if (!hasWaited(TABLE_PATIENCE_MS) && (await panel.query(LOCKED_TABLE_SQL)).length > 0) continue;
       if (!isStuck) queue.refusals += 1;
       throw outcome.refusal;
