@@ -91,6 +91,9 @@ importers:
       helmet:
         specifier: 9.0.0
         version: 9.0.0
+      p-limit:
+        specifier: 7.3.3
+        version: 7.3.3
       pino:
         specifier: 10.4.0
         version: 10.4.0

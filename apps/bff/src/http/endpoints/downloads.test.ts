@@ -1,6 +1,6 @@
 import { get, ServerResponse, type IncomingMessage } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { MAX_DOWNLOADS_PER_USER } from '@proxpanel/panel/download-turns';
+import { MAX_DOWNLOADS_PER_USER } from './download-turns.ts';
 import { nextTurn } from '@proxpanel/panel/next-turn';
 import { csvReply } from '../../routes/csv-reply.ts';
 import { startTestApp } from '../testing/test-app.ts';

@@ -1,6 +1,6 @@
 /** Applies the limits of downloads to each streamed reply that is a file (docs/api.md#errors). */
 import type { Response } from 'express';
-import { createDownloadTurns } from '@proxpanel/panel/download-turns';
+import { createDownloadTurns } from './download-turns.ts';
 import { StreamReply } from './raw-reply.ts';
 
 const MAX_STALL_MS = 60_000;

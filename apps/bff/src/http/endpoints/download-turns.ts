@@ -2,9 +2,9 @@
  * Lets downloads take turns, so that many of them leave database connections and the event loop to others (docs/api.md#errors).
  * A turn is for making one piece, not for sending it. So a slow reader delays nobody.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import pLimit from 'p-limit';
 import { Fault } from '@proxpanel/contracts/fault';
-import { nextTurn } from './next-turn.ts';
 
 /** While one download waits for PostgreSQL, the other can use the processor. */
 const PIECES_AT_ONCE = 2;
