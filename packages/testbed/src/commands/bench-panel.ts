@@ -1,7 +1,7 @@
 /**
  * `npm run bench:panel`: measures the lists of subscribers and the help desk's searches with the data of a large provider, the time that the read-only
  * guard and the check of a session add to a request, the load that heartbeats cause on main, what TLS between the panels costs, the CPU time of
- * an idle pair, the import, the event loop's gaps under the worst requests, the list after a long split, "Add all", and the cost of the change
+ * an idle pair, the import, the export, the event loop's gaps under the worst requests, the list after a long split, "Add all", and the cost of the change
  * journal. Prints one table at the end.
  *
  *   npm run bench:panel -- --subscribers 100000
@@ -21,6 +21,7 @@ const names = [
   'tls',
   'idle',
   'import',
+  'export',
   'event-loop',
   'lost-rows',
   'add-all',
