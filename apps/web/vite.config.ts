@@ -22,7 +22,8 @@ const endpointsWithoutSchemas: Plugin = {
     const { endpoints } = (await import(id)) as typeof Table;
     const rows = Object.entries(endpoints).map(([name, { method, path, access, ...row }]) => {
       const copyWait = 'copyWait' in row ? row.copyWait : undefined;
-      return [name, { method, path, access, copyWait, ...('body' in row ? { body: {} } : {}) }];
+      const isLong = 'isLong' in row ? row.isLong : undefined;
+      return [name, { method, path, access, copyWait, isLong, ...('body' in row ? { body: {} } : {}) }];
     });
     return { code: `export const endpoints = ${JSON.stringify(Object.fromEntries(rows))};`, moduleType: 'js' };
   },

@@ -16,11 +16,13 @@ import type { ErrorReply } from '@proxpanel/contracts/fault';
 import { ACCESS_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { ApiError, isNotSignedIn } from './errors.ts';
 import { isErrorCode, translatedFault } from './fault-words.ts';
-import { withIdempotencyKey } from './idempotency.ts';
+import { withIdempotencyKey, type WriteKey } from './idempotency.ts';
 import { translationOf } from './said.ts';
 
 /** Longer than the server holds a write during a switchover (25 s), plus its longest wait for a secondary (60 s). */
 const PANEL_WRITE_MS = 90_000;
+/** Longer than a secondary waits for main's reply to a write with `isLong` (30 min). */
+const LONG_WRITE_MS = 31 * 60_000;
 /** Longer than a secondary waits for main. */
 export const ON_MAIN_MS = 35_000;
 
@@ -44,8 +46,10 @@ export type RequestOf<Name extends EndpointName> = ParamsPart<Name> & BodyPart<N
 
 export type CallOptions<Name extends EndpointName> = {
   signal?: AbortSignal;
-  /** How long to wait for the reply. Default: 15 000 ms, and `PANEL_WRITE_MS` for a write that waits for a secondary. */
+  /** How long to wait for the reply. Default: 15 000 ms, `PANEL_WRITE_MS` for a write that waits for a secondary, or `LONG_WRITE_MS`. */
   timeout_ms?: number;
+  /** For a write whose key must outlast other writes and closed forms. */
+  writeKey?: WriteKey;
 } & RequestOf<Name>;
 
 export type CallArguments<Name extends EndpointName> =
@@ -59,6 +63,7 @@ interface LooseOptions {
   query?: Record<string, string | number | undefined>;
   signal?: AbortSignal;
   timeout_ms?: number;
+  writeKey?: WriteKey;
 }
 
 function urlOf(path: string, options: LooseOptions): string {
@@ -243,8 +248,11 @@ function exchange(name: EndpointName, options: LooseOptions, sendWith: typeof se
   const write = { method, url: urlOf(path, options), content: contentOf(endpoint, options)?.content, isKeyStored };
   // Not `copyWaitOf`, whose module would bring zod into the first page.
   const mayWait = isKeyStored || (endpoint.copyWait ?? 'none') !== 'none';
-  return withIdempotencyKey(write, (key) =>
-    ask({ headers: { [IDEMPOTENCY_HEADER]: key }, ...(mayWait ? { timeout_ms: PANEL_WRITE_MS } : {}) }),
+  const limit = mayWait ? { timeout_ms: endpoint.isLong === true ? LONG_WRITE_MS : PANEL_WRITE_MS } : {};
+  return withIdempotencyKey(
+    write,
+    (key) => ask({ headers: { [IDEMPOTENCY_HEADER]: key }, ...limit }),
+    options.writeKey,
   );
 }
 

@@ -9,8 +9,14 @@ interface Write {
   isKeyStored: boolean;
 }
 
+/** What all attempts at one write share. */
+export interface WriteKey {
+  readonly key: string;
+  mayBeSaved: boolean;
+}
+
 /** Only the latest write counts: after another one, the same request is meant as a new change. */
-let unconfirmed: (Write & { key: string; mayBeSaved: boolean }) | null = null;
+let unconfirmed: (Write & WriteKey) | null = null;
 
 /** Call it when a form closes. The same values in a new form are a new write, such as a second payment. */
 export function forgetUnconfirmedWrite(): void {
@@ -18,16 +24,24 @@ export function forgetUnconfirmedWrite(): void {
 }
 
 /** A page on plain http has no `crypto.randomUUID`. */
-function newKey(): string {
-  return Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, '0')).join('');
+export function newWriteKey(): WriteKey {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  return { key: Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(''), mayBeSaved: false };
+}
+
+function keyOfLatest(write: Write): WriteKey {
+  if (unconfirmed?.method !== write.method || unconfirmed.url !== write.url || unconfirmed.content !== write.content) {
+    unconfirmed = { ...write, ...newWriteKey() };
+  }
+  return unconfirmed;
 }
 
 /** Calls `send` with the write's key. Rejects like `send`, and marks the error if the write may have been saved. */
-export async function withIdempotencyKey<Reply>(write: Write, send: (key: string) => Promise<Reply>): Promise<Reply> {
-  if (unconfirmed?.method !== write.method || unconfirmed.url !== write.url || unconfirmed.content !== write.content) {
-    unconfirmed = { ...write, key: newKey(), mayBeSaved: false };
-  }
-  const attempt = unconfirmed;
+export async function withIdempotencyKey<Reply>(
+  write: Write,
+  send: (key: string) => Promise<Reply>,
+  attempt: WriteKey = keyOfLatest(write),
+): Promise<Reply> {
   try {
     const reply = await send(attempt.key);
     if (unconfirmed === attempt) unconfirmed = null;
