@@ -24,5 +24,8 @@ export const queryKeys = {
   heardRouters: ['panel', 'heard_routers'],
   /** `username`: whose sessions. null: the own ones. */
   sessions: (username: string | null) => ['panel', 'sessions', username],
+  /** Not below `panel`, because no change repeats these calls. */
+  massPreview: (dialogId: string, choices: unknown) => ['mass_change', 'preview', dialogId, choices],
+  massProgress: ['mass_change', 'progress'],
   uploads: ['uploads'],
 } as const;

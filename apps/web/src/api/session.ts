@@ -22,6 +22,10 @@ export function canSeeAll(me: Pick<MeReply, 'user'> | null | undefined): boolean
   return me?.user.role === 'admin' || me?.user.role === 'viewer';
 }
 
+export function isAdmin(me: Pick<MeReply, 'user'> | null | undefined): boolean {
+  return me?.user.role === 'admin';
+}
+
 async function readMe({ client, signal }: QueryFunctionContext): Promise<MeReply | null> {
   try {
     await keepSignedIn();

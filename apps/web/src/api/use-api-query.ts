@@ -11,6 +11,7 @@ interface CachePolicy {
   gcTime?: number;
   refetchInterval?: number;
   placeholderData?: typeof keepPreviousData;
+  timeoutMs?: number;
 }
 
 const PANEL: CachePolicy = { prefix: queryKeys.panel };
@@ -24,6 +25,8 @@ const QUERIES = {
   listAuditActors: PANEL,
   listBandwidthRules: PANEL,
   listInvoices: PAGED,
+  // It reads the whole change journal, for which the server takes up to two minutes.
+  listMassChanges: { ...PAGED, timeoutMs: 150_000 },
   listNas: PANEL,
   listPeople: PANEL,
   listResellers: PANEL,
@@ -59,11 +62,11 @@ export function useApiQuery<Name extends keyof typeof QUERIES>(
   ...[options]: QueryArguments<Name>
 ): UseQueryResult<ReplyOf<Name>> {
   const { enabled = true, ...request }: { enabled?: boolean } = options ?? {};
-  const { prefix, ...caching }: CachePolicy = QUERIES[name];
+  const { prefix, timeoutMs, ...caching }: CachePolicy = QUERIES[name];
   return useQuery({
     ...caching,
     queryKey: [...prefix, name, request],
-    queryFn: ({ signal }) => call(name, ...([{ ...request, signal }] as CallArguments<Name>)),
+    queryFn: ({ signal }) => call(name, ...([{ ...request, signal, timeout_ms: timeoutMs }] as CallArguments<Name>)),
     enabled,
   });
 }

@@ -13,6 +13,7 @@ const COUNT = /(^|_)(value|limit|days|seconds|count|added|updated|rows_to_delete
 const isEmpty = (value: unknown): boolean => value === null || value === undefined || value === '';
 
 export function valueText(field: string, value: unknown): string {
+  if (field === 'expires_at' && value === null) return t`never`;
   if (isEmpty(value)) return t`nothing`;
   if (typeof value === 'boolean') return value ? t`yes` : t`no`;
   if (typeof value === 'number') {

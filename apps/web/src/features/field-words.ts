@@ -91,9 +91,10 @@ const fields = (): Readonly<Record<string, string>> => ({
   signed: t`Signing secret`,
 });
 
-/** Returns the name of a field in words. A newer server may have more fields: they are shown as it names them. */
+/** Returns the name of a field in words. A newer server's fields and an admin's own columns are shown as they are named. */
 export function fieldWord(field: string): string {
-  return fields()[field] ?? wordText(field);
+  const words = fields();
+  return (Object.hasOwn(words, field) ? words[field] : undefined) ?? wordText(field);
 }
 
 /** The server writes no secret into the log, only what happened to it. */

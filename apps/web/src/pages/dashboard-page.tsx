@@ -4,7 +4,7 @@ import { notLoaded } from '../api/not-loaded.ts';
 import { canSeeAll, useMe } from '../api/session.ts';
 import { OpenList } from '../features/cluster/verdict/open-list.tsx';
 import { TimeZoneNotice } from '../features/panel/company/time-zone-notice.tsx';
-import { HeldNotice } from '../features/panel/nas/held-notice.tsx';
+import { HeldNotice } from '../features/panel/held-notice.tsx';
 import { Dashboard } from '../features/panel/dashboard/dashboard.tsx';
 import { NotLoaded } from '../ui/loaded.tsx';
 import { useTitle } from '../ui/use-title.ts';

@@ -20,6 +20,9 @@ const DashboardPage = lazyPage(async () => (await import('./dashboard-page.tsx')
 const SubscribersPage = lazyPage(async () => (await import('./subscribers-page.tsx')).SubscribersPage);
 const SubscriberPage = lazyPage(async () => (await import('./subscriber-page.tsx')).SubscriberPage);
 const SubscriberImportPage = lazyPage(async () => (await import('./subscriber-import-page.tsx')).SubscriberImportPage);
+const SubscriberChangesPage = lazyPage(
+  async () => (await import('./subscriber-changes-page.tsx')).SubscriberChangesPage,
+);
 const ServicesPage = lazyPage(async () => (await import('./services-page.tsx')).ServicesPage);
 const NasPage = lazyPage(async () => (await import('./nas-page.tsx')).NasPage);
 const ResellersPage = lazyPage(async () => (await import('./resellers-page.tsx')).ResellersPage);
@@ -49,6 +52,7 @@ export const panelRoutes = (
         <Route path="/dashboard" element={<DashboardPage />} />
         <Route path="/subscribers" element={<SubscribersPage />} />
         <Route path="/subscribers/import" element={<SubscriberImportPage />} />
+        <Route path="/subscribers/changes" element={<SubscriberChangesPage />} />
         <Route path="/subscribers/:id" element={<SubscriberPage />} />
         <Route element={<NotForResellers />}>
           <Route path="/services" element={<ServicesPage />} />

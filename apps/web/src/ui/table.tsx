@@ -12,6 +12,8 @@ export interface Column<Row> {
   order?: { direction: 'ascending' | 'descending' | 'none'; onPress: () => void };
   /** True: only screen readers get the title. Use it for a column of buttons. */
   hideTitle?: boolean;
+  /** A control in place of the title, such as a checkbox for all rows. It must have a label. */
+  head?: ReactNode;
 }
 
 interface TableProps<Row> {
@@ -63,6 +65,7 @@ export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
 }
 
 function Title<Row>({ column }: { column: Column<Row> }) {
+  if (column.head !== undefined) return column.head;
   if (column.hideTitle === true) return <span className="sr-only">{column.title}</span>;
   const { order } = column;
   if (order === undefined) return column.title;

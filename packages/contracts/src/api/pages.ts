@@ -8,6 +8,7 @@ export const pagePaths = [
   '/dashboard',
   '/subscribers',
   '/subscribers/import',
+  '/subscribers/changes',
   '/subscribers/:id',
   '/services',
   '/routers',

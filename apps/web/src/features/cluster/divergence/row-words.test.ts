@@ -16,7 +16,7 @@ test('a renewal reads as in the audit log, without the columns that the database
   const main = { id: '7', username: 'omar', expires_at: null, is_active: 'f', row_version: '1' };
   const old = { ...main, expires_at: '2027-02-01 10:00:00.5+00', is_active: 't', row_version: '2' };
   expect(wordsOf('subscribers', old, main)).toEqual([
-    `Expires: nothing → ${dateTimeText('2027-02-01T10:00:00.5Z')}`,
+    `Expires: never → ${dateTimeText('2027-02-01T10:00:00.5Z')}`,
     'Active: no → yes',
   ]);
 });

@@ -4,7 +4,8 @@ import { pageQuerySchema } from '@proxpanel/contracts/panel/records';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { ChoiceFilter, choicesOf, DayFilters, TextFilter, typedSearchSchema } from '../filters.tsx';
 import { useListAddress, type ListAddress } from '../../../ui/use-list-address.ts';
-import { actorText, thingWords } from './deed-text.ts';
+import { actorText } from '../actor-text.ts';
+import { thingWords } from './deed-text.ts';
 
 type View = AuditFilters & { limit: number };
 

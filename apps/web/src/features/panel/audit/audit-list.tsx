@@ -12,8 +12,12 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { changeTexts } from '../../change-text.ts';
+import { UndoLink } from '../undo-link.tsx';
 import { AuditFilterFields, useAuditAddress } from './audit-filters.tsx';
-import { actorText, deedOf, recordText, splitOrigin } from './deed-text.ts';
+import { actorText } from '../actor-text.ts';
+import { deedOf, recordText, splitOrigin } from './deed-text.ts';
+import { asSingleDeed, isUndoable, massDeedText } from './mass-deeds.ts';
+import { useNamesForIds } from '../use-names-for-ids.ts';
 
 /** An entry with more fields shows them on demand. */
 const MAX_OPEN_FIELDS = 3;
@@ -25,6 +29,9 @@ const columns = (): readonly Column<AuditEntry>[] => [
     cell: (entry) => (
       <div className="min-w-32 py-1 wrap-anywhere md:w-[min(34rem,36vw)]">
         <Deed entry={entry} />
+        {isUndoable(entry, Date.now()) ? (
+          <UndoLink className="touchable block w-fit text-sm text-accent underline" />
+        ) : null}
       </div>
     ),
   },
@@ -55,9 +62,16 @@ const columns = (): readonly Column<AuditEntry>[] => [
 ];
 
 function Deed({ entry }: { entry: AuditEntry }) {
-  const { origin, changes } = splitOrigin(entry);
+  const text = massDeedText(entry);
+  return text === null ? <SingleDeed {...asSingleDeed(entry)} /> : <span className="font-medium">{text}</span>;
+}
+
+function SingleDeed({ entry, partOf }: { entry: AuditEntry; partOf: string | null }) {
+  const { origin: oldMain, changes } = splitOrigin(entry);
+  const origin = partOf ?? oldMain;
   const texts = changeTexts(useNamesForIds(changes));
-  const { text, isComplete } = deedOf(entry);
+  // Adding days is no renewal, so a part of a large change gets no everyday words, and shows its values.
+  const { text, isComplete } = deedOf(partOf === null ? entry : { ...entry, changes: {} });
   const title = (
     <>
       <span className="font-medium">{text}</span>
@@ -75,22 +89,6 @@ function Deed({ entry }: { entry: AuditEntry }) {
       </ul>
     </details>
   );
-}
-
-/** Replaces the ids of services and resellers by their names, unless one of them was removed. */
-function useNamesForIds(changes: AuditEntry['changes']): AuditEntry['changes'] {
-  const services = useApiQuery('listServices', { enabled: 'service_id' in changes }).data?.services ?? [];
-  const resellers = useApiQuery('listResellers', { enabled: 'reseller_id' in changes }).data?.resellers ?? [];
-  const known = new Map([
-    ['service_id', new Map(services.map(({ id, name }) => [id, name]))],
-    ['reseller_id', new Map(resellers.map(({ id, username }) => [id, username]))],
-  ]);
-  const named = Object.entries(changes).map(([field, change]): [string, unknown] => {
-    const names = [change].flat().map((id) => (id === null ? null : known.get(field)?.get(Number(id))));
-    if (!known.has(field) || names.includes(undefined)) return [field, change];
-    return [field.replace(/_id$/, ''), Array.isArray(change) ? names : names[0]];
-  });
-  return Object.fromEntries(named);
 }
 
 /** Shows the audit log: who did what and from where, newest first. Its filters are in the page's address. */
@@ -120,7 +118,12 @@ export function AuditList() {
           </p>
         ) : (
           <>
-            <Table label={t`Audit log`} columns={columns()} rows={rows} rowKey={(row) => row.id} />
+            <Table
+              label={t`Audit log`}
+              columns={columns()}
+              rows={rows}
+              rowKey={(row) => `${String(row.id)} ${row.entity_id}`}
+            />
             <Pager
               pages={pages}
               next={log.data.next}
@@ -154,7 +157,7 @@ function OneRecord({ filters, name, onEnd }: { filters: AuditFilters; name: stri
       <p className="wrap-anywhere">
         {t`Only the entries of ${{ record: recordText({ entity, entity_id: id, entity_name: subscriber.data?.username ?? name }) }}.`}{' '}
         {entity === 'subscriber' ? (
-          <span className="text-muted">{t`An import has one entry for its whole file, which is not shown here.`}</span>
+          <span className="text-muted">{t`Imports, bulk actions and undos are shown for as long as the change journal has them.`}</span>
         ) : null}
       </p>
       <Button onClick={onEnd}>{t`Show all records`}</Button>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { LOST_ROW, recordOfEntry } from '@proxpanel/contracts/panel/audit-search';
 import { invoiceNumberOf, type AuditEntry } from '@proxpanel/contracts/panel/records';
 import { dateText, dateTimeText, wordText } from '../../../ui/format.ts';
+import { actorText } from '../actor-text.ts';
 
 type Entry = Pick<AuditEntry, 'action' | 'entity' | 'entity_id' | 'entity_name' | 'changes'>;
 
@@ -51,11 +52,6 @@ const partWords = (): Readonly<Record<string, string>> => ({
   'picture logo': t`the logo`,
   'picture login_background': t`the sign-in background`,
 });
-
-/** Returns who did it. The server itself is named if no person was signed in: for the first user, and on the command line. */
-export function actorText(actor: string): string {
-  return actor === 'this server' ? t`this server` : actor;
-}
 
 /** Returns for example "subscriber c1043" or "invoice INV-000023 of c1043". Without a name, it has the id. */
 export function recordText(entry: Pick<Entry, 'entity' | 'entity_id' | 'entity_name'>): string {

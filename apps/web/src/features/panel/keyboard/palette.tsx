@@ -9,6 +9,7 @@ import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
 import { useClusterStatus } from '../../../api/cluster-status.ts';
 import { membersOf } from '../../../api/members.ts';
+import { isAdmin, useMe } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CLUSTER_SETTINGS, CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
 import { leftToRight } from '../../../stores/language.ts';
@@ -16,6 +17,7 @@ import { copyText } from '../../../ui/clipboard.ts';
 import { CommandPalette, type PaletteGroup, type PaletteItem } from '../../../ui/command-palette.tsx';
 import { typedText } from '../../../ui/typed-text.ts';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
+import { undoPage } from '../undo-link.tsx';
 import { pageKeys } from './shortcut-of.ts';
 
 /** With fewer letters, too many subscribers would match. */
@@ -40,6 +42,7 @@ interface PaletteProps {
 export function Palette({ seesAll, pages, onClose }: PaletteProps) {
   const navigate = useNavigate();
   const { data: status } = useClusterStatus({ enabled: seesAll });
+  const allPages = isAdmin(useMe().data) ? [...pages, undoPage()] : pages;
   const [search, setSearch] = useState('');
   const [typed, setTyped] = useDebouncedText(search, setSearch);
   const isSearch = search.trim().length >= FEWEST_LETTERS;
@@ -80,7 +83,7 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
       })),
     },
     { name: t`Invoices`, items: seesAll ? invoiceItems(search, open) : [] },
-    { name: t`Pages`, items: pages.map(({ name, address }) => open(name, address)) },
+    { name: t`Pages`, items: allPages.map(({ name, address }) => open(name, address)) },
     ...(seesAll && status !== undefined && status.cluster !== null ? groupsOf(status, open, copy) : []),
     { name: t`This page`, items: [{ name: t`Print…`, onChoose: print }] },
   ];

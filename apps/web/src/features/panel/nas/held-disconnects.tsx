@@ -16,7 +16,7 @@ import { ConfirmDialog } from '../../../ui/confirm-dialog.tsx';
 import { countText, dateTimeText } from '../../../ui/format.ts';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
-import { heldText } from './held-notice.tsx';
+import { heldText } from '../held-notice.tsx';
 
 type Held = CoaStatus['held'];
 type Row = Held['rows'][number];

@@ -17,6 +17,11 @@ import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
+import { BulkBar } from './mass-changes/bulk-bar.tsx';
+import { BulkDialog } from './mass-changes/bulk-dialog.tsx';
+import { tickColumn } from './mass-changes/tick-column.tsx';
+import { UndoLink } from '../undo-link.tsx';
+import { useSelection, type Selection } from './mass-changes/use-selection.ts';
 import { filtersOf, queryOf, useSubscriberAddress, type ListChange, type ListView } from './list-address.ts';
 import { StateBadges } from './state-badges.tsx';
 import { SubscriberDialog } from './subscriber-dialog.tsx';
@@ -26,7 +31,10 @@ import { SubscriberFilters } from './subscriber-filters.tsx';
 export function SubscriberList() {
   const { view, change, pages } = useSubscriberAddress();
   const [edited, setEdited] = useState<Subscriber | 'new' | null>(null);
+  const [bulkIds, setBulkIds] = useState<number[] | null>(null);
   const list = useApiQuery('listSubscribers', { query: queryOf(view, pages.cursor) });
+  const selection = useSelection(filtersOf(view));
+  const mayTick = useMe().data?.user.role !== 'viewer';
   return (
     <Card
       title={t`All subscribers`}
@@ -44,11 +52,30 @@ export function SubscriberList() {
         {list.data === undefined || list.isError ? <NotLoaded {...notLoaded(list)} /> : null}
         {list.data === undefined ? null : (
           <>
-            <p className="text-sm text-muted" role="status">
-              {matchesText(list.data.matches, view)}
-            </p>
+            <div
+              className={`flex flex-wrap items-center gap-x-3 gap-y-2 bg-surface ${selection.ids.size === 0 ? '' : 'sticky top-0 z-10 -mx-1 -my-2 px-1 py-2'}`}
+            >
+              <p className="text-sm text-muted" role="status">
+                {matchesText(list.data.matches, view)}
+              </p>
+              {mayTick ? (
+                <BulkBar
+                  selection={selection}
+                  rows={list.data.subscribers}
+                  isOutdated={list.isPlaceholderData}
+                  onAct={setBulkIds}
+                />
+              ) : null}
+            </div>
             {list.data.subscribers.length === 0 ? null : (
-              <SubscriberTable view={view} rows={list.data.subscribers} onChange={change} onEdit={setEdited} />
+              <SubscriberTable
+                view={view}
+                rows={list.data.subscribers}
+                selection={mayTick ? selection : null}
+                isOutdated={list.isPlaceholderData}
+                onChange={change}
+                onEdit={setEdited}
+              />
             )}
             <Pager
               pages={pages}
@@ -72,6 +99,7 @@ export function SubscriberList() {
           }}
         />
       )}
+      {bulkIds === null ? null : <BulkDialog ids={bulkIds} onDone={selection.clear} onClose={() => setBulkIds(null)} />}
     </Card>
   );
 }
@@ -80,6 +108,7 @@ function ListActions({ view, onAdd }: { view: ListView; onAdd: () => void }) {
   const writes = useWrites();
   return (
     <div className="flex flex-wrap gap-2">
+      <UndoLink className={buttonClass('plain')} />
       <Link className={buttonClass('plain')} to="/subscribers/import">{t`Import`}</Link>
       <a className={buttonClass('plain')} href={exportAddress(filtersOf(view))} download="subscribers.csv">
         {t`Export as CSV`}
@@ -99,11 +128,15 @@ function matchesText({ count, more }: Matches, view: ListView): string {
 interface SubscriberTableProps {
   view: ListView;
   rows: readonly Subscriber[];
+  /** null: this person changes nothing. */
+  selection: Selection | null;
+  /** The rows are still those of the previous filters or page. */
+  isOutdated: boolean;
   onChange: (change: ListChange) => void;
   onEdit: (subscriber: Subscriber) => void;
 }
 
-function SubscriberTable({ view, rows, onChange, onEdit }: SubscriberTableProps) {
+function SubscriberTable({ view, rows, selection, isOutdated, onChange, onEdit }: SubscriberTableProps) {
   const seesAll = canSeeAll(useMe().data);
   const writes = useWrites();
   const order = (sort: ListView['sort']): NonNullable<Column<Subscriber>['order']> => {
@@ -117,6 +150,7 @@ function SubscriberTable({ view, rows, onChange, onEdit }: SubscriberTableProps)
     };
   };
   const columns: Column<Subscriber>[] = [
+    ...(selection === null ? [] : [tickColumn(selection, rows, isOutdated)]),
     {
       key: 'username',
       title: t`User name`,

@@ -1,7 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Link } from 'react-router';
-import { useCoaStatus } from '../../../api/coa.ts';
-import { Banner } from '../../../ui/banner.tsx';
+import { useCoaStatus } from '../../api/coa.ts';
+import { Banner } from '../../ui/banner.tsx';
 
 export function heldText(count: number): string {
   return plural(count, { one: '# disconnect waits for an admin.', other: '# disconnects wait for an admin.' });
