@@ -213,3 +213,28 @@ test('on the secondary, a phone number leads to the state, the invoices and the 
   await expect(page.getByRole('row').filter({ hasText: 'Disabled subscriber c1043' })).toContainText('admin');
   await expectAccessible(page, 'the audit log of one record');
 });
+
+test('an admin disables two subscribers at once, and undoes it', async ({ browser }) => {
+  const page = await openSignedIn(browser, 'main', '/subscribers?state=active');
+  await page.getByRole('checkbox', { name: 'Select all on this page' }).check();
+  await page.getByRole('button', { name: 'Bulk action…' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Action').selectOption('Disable');
+  await dialog.getByRole('button', { name: 'Preview' }).click();
+  await expect(dialog.getByRole('row', { name: `${SUBSCRIBER} active inactive` })).toBeVisible();
+  await expectAccessible(page, 'the preview of a bulk action', '[role=dialog]', ['light']);
+  await dialog.getByRole('button', { name: 'Disable' }).click();
+  await expect(dialog.getByRole('alert')).toHaveText('Disabled 2 subscribers');
+  await expect(page.getByText('Nobody matches.')).toBeVisible();
+
+  await dialog.getByRole('link', { name: 'Undo a change' }).click();
+  await page.getByRole('button', { name: /^Undo Bulk action/ }).click();
+  await expect(dialog.getByText('Puts back the old values of 2 subscribers.')).toBeVisible();
+  await expectAccessible(page, 'the preview of an undo', '[role=dialog]', ['dark']);
+  await dialog.getByRole('button', { name: 'Undo this change' }).click();
+  await expect(dialog.getByRole('alert')).toHaveText('Undone: 2 changed back');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(page.getByRole('row', { name: /^Bulk action/ })).toContainText('Undone on');
+  await page.goBack();
+  await expect(page.getByRole('cell', { name: SUBSCRIBER, exact: true })).toBeVisible();
+});
