@@ -132,8 +132,8 @@ export const steps = {
     run: vitest(['long'], { within: OWN_NETWORK }),
   },
   incidents: {
-    title: 'a failover and two split brains at the default timers, in a browser',
-    needs: ['servers', 'browser', 'namespaces'],
+    title: 'a failover, two split brains and an undo at the default timers, in a browser',
+    needs: ['servers', 'browser', 'namespaces', 'radius'],
     needsRoot: true,
     run: playwright('long', { within: OWN_NETWORK }),
   },
