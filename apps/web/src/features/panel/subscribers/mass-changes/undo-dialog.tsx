@@ -33,8 +33,8 @@ export function UndoDialog({ change, onClose }: { change: MassChange; onClose: (
         <>
           <UndoPlan counts={reply.counts} />
           <UndoRenewals reply={reply} isOn={addsRenewals} disabled={run.isLocked} onChange={setAddsRenewals} />
-          <UndoExamples examples={reply.examples} />
           {left(reply)}
+          <UndoExamples examples={reply.examples} />
           <UndoLimits />
         </>
       )}

@@ -79,7 +79,7 @@ export function UndoRenewals({ reply: { counts, renewals }, isOn, disabled, onCh
     { key: 'name', title: t`User name`, cell: ({ username }) => <Username name={username} /> },
     { ...expiryColumn('old_expires_at', t`Old expiry`), onlyWide: true },
     { key: 'renewals', title: t`Renewals`, onlyWide: true, cell: (row) => countText(row.renewals) },
-    expiryColumn('expires_at', t`Present expiry`),
+    { ...expiryColumn('expires_at', t`Present expiry`), onlyWide: true },
     expiryColumn('new_expires_at', t`New expiry`),
   ];
   return (
