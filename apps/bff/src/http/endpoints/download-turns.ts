@@ -2,8 +2,8 @@
  * Lets downloads take turns, so that many of them leave database connections and the event loop to others (docs/api.md#errors).
  * A turn is for making one piece, not for sending it. So a slow reader delays nobody.
  */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import pLimit from 'p-limit';
+import { nextTurn } from '@proxpanel/panel/next-turn';
 import { Fault } from '@proxpanel/contracts/fault';
 
 /** While one download waits for PostgreSQL, the other can use the processor. */
