@@ -22,6 +22,10 @@ await sql(`INSERT INTO services (name, download_kbps, upload_kbps, price_minor, 
 await importByApi(panel, importFileOf(MANY));
 await sql("UPDATE subscribers SET expires_at = now() + id * interval '1 minute'");
 
+// The import would set the peak of its memory.
+await pair.one.bff.restart();
+await panel.signIn();
+
 const median = (samples: readonly number[]): number =>
   samples.toSorted((one, other) => one - other)[samples.length >> 1] ?? 0;
 

@@ -25,6 +25,7 @@ const names = [
   'event-loop',
   'lost-rows',
   'add-all',
+  'mass-changes',
   'journal',
 ] as const;
 type Name = (typeof names)[number];
