@@ -73,3 +73,13 @@ function openDatabaseForm(key: Buffer, sealed: Buffer): string {
   const decipher = createDecipheriv('aes-256-cbc', keyFor('encrypt'), signed.subarray(1, textStart));
   return Buffer.concat([decipher.update(signed.subarray(textStart)), decipher.final()]).toString('utf8');
 }
+
+/** null: this server has no key, or another one. */
+export function tryToOpen(seal: ColumnSeal, sealed: Buffer): string | null {
+  try {
+    return seal.open(sealed);
+  } catch (error) {
+    if (error instanceof Fault) return null;
+    throw error;
+  }
+}

@@ -1,7 +1,7 @@
 /** Decides which subscribers of a backup come back (docs/backup.md#after-a-mistake). */
 import type { Candidate } from '@proxpanel/adapters/postgres/undelete/compare-export';
 import type { ExportHeader } from '@proxpanel/adapters/postgres/undelete/read-export';
-import type { ColumnSeal } from '@proxpanel/panel/seal-column';
+import { tryToOpen, type ColumnSeal } from '@proxpanel/panel/seal-column';
 
 export interface Returning extends Candidate {
   /** Neither this server's key nor the backup's opens the password. */
@@ -85,13 +85,4 @@ function passwordOf(
   if (sealed === null || tryToOpen(own, sealed) !== null) return { password_sealed: sealed, is_password_lost: false };
   const clear = tryToOpen(ofBackup, sealed);
   return { password_sealed: clear === null ? sealed : own.seal(clear), is_password_lost: clear === null };
-}
-
-function tryToOpen(seal: ColumnSeal, sealed: Buffer): string | null {
-  try {
-    return seal.open(sealed);
-  } catch {
-    // There is no key, or another one.
-    return null;
-  }
 }

@@ -3,7 +3,7 @@ import { say } from '@proxpanel/contracts/messages/say';
 import type { ImportError } from '@proxpanel/contracts/panel/subscriber-import';
 import { unescapeFormulas } from './unescape-formulas.ts';
 import type { EarlierValues, ImportedValues, JournalFacts, PlannedRow, StoredSubscriber } from '../import-ports.ts';
-import type { ColumnSeal } from '../seal-column.ts';
+import { tryToOpen, type ColumnSeal } from '../seal-column.ts';
 import { planUpdate, type Column, type Update } from './plan-update.ts';
 import type { FileRow } from './read-row.ts';
 
@@ -47,7 +47,7 @@ export interface RowPlan {
 }
 
 /**
- * Fault: NOT_AVAILABLE for a password if this server has no key, or another one.
+ * Fault: NOT_AVAILABLE for a password if this server has no key.
  *
  * @param earlier what was changed since the row was exported.
  */
@@ -106,9 +106,11 @@ function planStored(rules: PlanRules, found: FileRow, stored: StoredSubscriber, 
 /** True if the file's password is the stored one without its leading zeros. */
 export function losesZeros({ seal }: PlanRules, { values }: FileRow, stored: StoredSubscriber | undefined): boolean {
   if (stored?.password_sealed == null || !/^[1-9]\d*$/.test(values.password ?? '')) return false;
-  return /^[+0]0*(\d+)$/.exec(seal.open(stored.password_sealed))?.[1] === values.password;
+  return /^[+0]0*(\d+)$/.exec(tryToOpen(seal, stored.password_sealed) ?? '')?.[1] === values.password;
 }
 
 function keepsPassword(seal: ColumnSeal, stored: StoredSubscriber, password: string | undefined): boolean {
-  return password === undefined || (stored.password_sealed !== null && seal.open(stored.password_sealed) === password);
+  return (
+    password === undefined || (stored.password_sealed !== null && tryToOpen(seal, stored.password_sealed) === password)
+  );
 }

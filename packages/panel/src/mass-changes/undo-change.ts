@@ -1,11 +1,10 @@
 /** Undoes one transaction's changes to subscribers, in one transaction (docs/mass-changes.md#undo). */
-import { Fault } from '@proxpanel/contracts/fault';
 import type { Row } from '@proxpanel/contracts/panel/journal-values';
 import { MAX_LISTED_LEFT, type UndoBody, type UndoExample, type UndoReply } from '@proxpanel/contracts/panel/undo';
 import type { AwaitCopy } from '../import-ports.ts';
 import type { History, MassChangeStore, UndoTransaction, WantedRow } from '../mass-change-ports.ts';
 import { mapInTurns } from '../next-turn.ts';
-import type { ColumnSeal } from '../seal-column.ts';
+import { tryToOpen, type ColumnSeal } from '../seal-column.ts';
 import { createBatches, type Pacing } from './batches.ts';
 import { isReplacement, valuesBefore } from './history.ts';
 import { addLaterRenewals } from './later-renewals.ts';
@@ -121,14 +120,6 @@ async function rulesFor({ transaction, seal, released }: Run, histories: readonl
   return {
     ...transaction.facts,
     isTaken: (id, column, value) => typeof value === 'string' && (holderIds.get(`${column} ${value}`) ?? id) !== id,
-    opens(sealed) {
-      try {
-        seal.open(Buffer.from(sealed.slice(String.raw`\x`.length), 'hex'));
-        return true;
-      } catch (error) {
-        if (error instanceof Fault) return false;
-        throw error;
-      }
-    },
+    opens: (sealed) => tryToOpen(seal, Buffer.from(sealed.slice(String.raw`\x`.length), 'hex')) !== null,
   };
 }

@@ -132,3 +132,11 @@ test('a renewal by plain SQL between check and save stops the import', async () 
   });
   expect((await column('expires_at'))[0]).toBe(RENEWED);
 });
+
+test('replaces a password that was encrypted with a lost key', async () => {
+  await sql(
+    'UPDATE subscribers SET password_sealed = set_byte(password_sealed, 20, get_byte(password_sealed, 20) # 1) WHERE id = 1',
+  );
+  expect((await importFile('username,password,note\nanna,1234,new')).changes).toEqual({ password: 1, note: 1 });
+  expect(seal.open((await column('password_sealed'))[0] as Buffer)).toBe('1234');
+});
