@@ -78,6 +78,7 @@ function faultOfOne(error: Error): Fault | null {
 const bodyReaderFaults: Record<string, readonly [ErrorCode, string]> = {
   'entity.parse.failed': ['INVALID_JSON', 'The body is not valid JSON.'],
   'entity.verify.failed': ['INVALID_JSON', 'The body must be written in UTF-8.'],
+  'entity.too.nested': ['INVALID_REQUEST', 'A body of this size may have only a few fields and lists.'],
   'parameters.too.many': ['BODY_TOO_LARGE', 'The form has too many fields.'],
   'encoding.unsupported': ['UNSUPPORTED_MEDIA_TYPE', 'A compressed body is not accepted.'],
   'charset.unsupported': ['UNSUPPORTED_MEDIA_TYPE', 'The body must be written in UTF-8.'],

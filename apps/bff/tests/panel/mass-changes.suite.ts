@@ -58,6 +58,8 @@ test('a bulk action takes 100 000 ids, and refuses more, or a filter', async () 
   expect((await preview({ ids: [...many, 1] })).body).toMatchObject({
     error: expect.stringContaining('at most 100 000'),
   });
+  const nested = await preview({ ids: many.map(() => ({})) });
+  expect(nested.body).toMatchObject({ code: 'INVALID_REQUEST', error: expect.stringContaining('only a few fields') });
   expectRefusal(await preview({ ids, state: 'expired' }), 'INVALID_REQUEST');
 });
 

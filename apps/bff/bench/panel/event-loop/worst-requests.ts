@@ -1,5 +1,6 @@
 /** The most expensive requests that are known for each path whose work grows with its input or with the data. */
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import { BULK_BODY_LIMITS, MAX_BULK_IDS } from '@proxpanel/contracts/panel/bulk-actions';
 import { MAX_IMPORT_BYTES } from '@proxpanel/contracts/panel/subscriber-import';
 import { noisePng } from '@proxpanel/panel/testing/png';
 import { LIST_ID } from './large-data.ts';
@@ -57,6 +58,7 @@ const fields = (length: number) => Object.fromEntries(Array.from({ length }, (_,
 /** Sorting these accents takes quadratic time. */
 const accents = (bytes: number): string => '\u0301\u0323'.repeat(bytes / 4);
 const channel = (rest: object): WorstRequest => json('/api/cluster/notifications/channels', { name: 'a', ...rest });
+const bulk = (body: unknown, reply = REFUSED): WorstRequest => json(endpoints.bulkAction.path, body, reply);
 const lostRows = (rest: object): WorstRequest => ({ ...json('/api/cluster/lost-rows', rest), via: 'member' });
 
 /** All reads without a parameter, but for those with a row of their own, and the one that asks another host. */
@@ -103,6 +105,17 @@ const named: Readonly<Record<string, readonly WorstRequest[]>> = {
   ]),
   'JSON: 127 000 levels': [
     { ...json('/api/auth/login', null), body: () => '['.repeat(BODY_BYTES / 2) + ']'.repeat(BODY_BYTES / 2) },
+  ],
+  'bulk action: 100 000 ids, and 2 MB of other values': [
+    bulk(
+      { action: 'renew', preview: true, ids: Array.from({ length: MAX_BULK_IDS }, (_, index) => index + 1) },
+      /"counts"/,
+    ),
+    bulk({ action: 'renew', ids: times(MAX_BULK_IDS, 0) }),
+    bulk({ action: 'renew', ids: times(BULK_BODY_LIMITS.bytes / 4, {}) }),
+    bulk({ action: 'renew', ...fields(MAX_BULK_IDS) }),
+    bulk(fields(220_000)),
+    { ...bulk(null), body: () => '['.repeat(BULK_BODY_LIMITS.bytes / 2) + ']'.repeat(BULK_BODY_LIMITS.bytes / 2) },
   ],
   'headers and query of 15 kB': [
     ...['accept-encoding', 'cookie', 'if-none-match', 'x-forwarded-for'].map((name) => ({

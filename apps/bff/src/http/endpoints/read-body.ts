@@ -12,6 +12,7 @@ export const PEOPLE_LIMIT_BYTES = 256 * 1024;
 export const PEER_LIMIT_BYTES = 256 * 1024;
 /** Limit for join and preflight. Servers call these before they are members (docs/safety.md#signatures). */
 export const UNAUTHENTICATED_LIMIT_BYTES = 16 * 1024;
+const MAX_NESTINGS = 100;
 const SCRIPT_LIMIT_BYTES = 16 * 1024;
 /** After a refusal, this server still reads the rest of the body for this time, and throws it away. */
 const LINGER_MS = 2_000;
@@ -21,7 +22,7 @@ const SCRIPT_TYPES = ['application/json', 'application/x-www-form-urlencoded'];
 
 // A compressed body may become a thousand times larger when it is unpacked. So compressed bodies are refused. The page, the
 // scripts and other servers never send one.
-const peopleReader = (limit: number): RequestHandler => express.json({ limit, inflate: false, verify: requireUtf8 });
+const peopleReader = (limit: number): RequestHandler => express.json({ limit, inflate: false, verify: verifyJson });
 const scriptJsonReader = express.json({ limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const scriptFormReader = express.urlencoded({ extended: false, limit: SCRIPT_LIMIT_BYTES, inflate: false });
 const peerReader = express.raw({ type: () => true, limit: PEER_LIMIT_BYTES, inflate: false });
@@ -137,7 +138,22 @@ function refuseOtherTypes(request: Request, types: string[]): void {
   throw new Fault('UNSUPPORTED_MEDIA_TYPE', `The body must be sent as ${types.join(' or ')}.`);
 }
 
+function verifyJson(_request: unknown, _response: unknown, bytes: Buffer, charset: string): void {
+  requireUtf8(bytes, charset);
+  if (bytes.length <= PEOPLE_LIMIT_BYTES) return;
+  // Another charset could hide brackets from the next check.
+  if (charset !== 'utf-8') throw new Error('The body is not UTF-8.');
+  requireFlat(bytes);
+}
+
+/** A megabyte of numbers is parsed in milliseconds. One of fields or nested lists would hold the event loop. */
+function requireFlat(bytes: Buffer): void {
+  const nestings = bytes.toString('latin1').matchAll(/[:[{]/g);
+  if (nestings.drop(MAX_NESTINGS).next().done !== true)
+    throw Object.assign(new Error('The body is not flat.'), { type: 'entity.too.nested' });
+}
+
 /** The reader would replace each wrong byte with U+FFFD, and the damaged text would be stored. */
-function requireUtf8(_request: unknown, _response: unknown, bytes: Buffer, charset: string): void {
+function requireUtf8(bytes: Buffer, charset: string): void {
   if (charset === 'utf-8' && !isUtf8(bytes)) throw new Error('The body is not UTF-8.');
 }
