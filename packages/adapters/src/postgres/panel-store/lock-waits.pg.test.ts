@@ -5,6 +5,7 @@ import { callerAddress } from '@proxpanel/panel/caller-address';
 import { pendingKey } from '@proxpanel/panel/idempotency-ports';
 import type { SubscriberStore } from '@proxpanel/panel/ports';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import type { DatabasePool } from '../connections/pool.ts';
 import { startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 import { withAuditRow, withPatientAuditRow } from './audit.ts';
 import { createRecordStore } from './records.ts';
@@ -124,4 +125,15 @@ test('large work, a repeated key and a write during a migration wait longer', as
   await holder.query('COMMIT');
   await writes;
   expect(runs).toBe(1);
+});
+
+test('a write goes through if a migration ends between its try and its look at the locks', async () => {
+  const migration = await begin('LOCK audit_log IN SHARE MODE');
+  const panel: DatabasePool = Object.create(database.panel, {
+    guard: { value: database.panel.guard.bind(database.panel) },
+    query: { value: (text: string) => migration.query('COMMIT').then(() => database.panel.query(text)) },
+  });
+  expect(await createSubscriberStore(panel).insert({ username: 'just-in-time' }, 'ann')).toMatchObject({
+    row_version: 0,
+  });
 });

@@ -64,10 +64,13 @@ export async function retryWhileLocked<Result>(panel: DatabasePool, attempt: Att
       // If the writes ahead have waited in vain, a long wait for each one behind them would add up to minutes. If they got through,
       // the queue is only long, as when a program adds many subscribers to one reseller.
       const isStuck = queue.refusals > refusalsBefore && hasWaited(ROW_PATIENCE_MS);
-      const outcome = await tryOnce(panel, attempt, isStuck ? SHORT_WAIT_MS : LONG_WAIT_MS);
+      // Asked before the try, because a migration that has just ended is no reason to refuse.
+      const isLastTry =
+        (isStuck || hasWaited(ROW_PATIENCE_MS, turnMs)) &&
+        (hasWaited(TABLE_PATIENCE_MS) || (await panel.query(LOCKED_TABLE_SQL)).length === 0);
+      const outcome = await tryOnce(panel, attempt, isStuck || isLastTry ? SHORT_WAIT_MS : LONG_WAIT_MS);
       if ('result' in outcome) return outcome.result;
-      if (!isStuck && !hasWaited(ROW_PATIENCE_MS, turnMs)) continue;
-      if (!hasWaited(TABLE_PATIENCE_MS) && (await panel.query(LOCKED_TABLE_SQL)).length > 0) continue;
+      if (!isLastTry) continue;
       if (!isStuck) queue.refusals += 1;
       throw outcome.refusal;
     }
