@@ -45,12 +45,17 @@ function keyed(name: EndpointName, body: object, params: Params = {}, key: strin
 
 const count = async (rows: string): Promise<number> => (await main.postgres.query(`SELECT FROM ${rows}`)).length;
 
-async function twice(name: EndpointName, body: object, params?: Params): Promise<{ id: number }> {
+async function twice(
+  name: EndpointName,
+  body: object,
+  params?: Params,
+  notStored: object = {},
+): Promise<{ id: number }> {
   const before = await count('audit_log');
   const send = keyed(name, body, params);
   const [first, second] = [await send(), await send()];
   await admin.expectOk(first);
-  expect([second.status, second.body], name).toEqual([first.status, first.body]);
+  expect([second.status, second.body], name).toEqual([first.status, { ...(first.body as object), ...notStored }]);
   expect(second.headers['idempotent-replayed'], name).toBe('true');
   expect(await count('audit_log'), name).toBe(before + 1);
   covered.add(name);
@@ -72,6 +77,9 @@ async function repeatRecordWrites(): Promise<void> {
     await twice(`remove${kind}`, { row_version: 1 }, row);
   }
   const subscriber = await twice('createSubscriber', { username: 'omar' });
+  await twice('bulkAction', { action: 'disable', ids: [subscriber.id] });
+  const { rows: changes } = await admin.expectOk(admin.get<ReplyOf<'listMassChanges'>>(endpoints.listMassChanges.path));
+  await twice('undoMassChange', {}, { id: changes[0]?.id ?? '' }, { examples: [] });
   const invoice = await twice('createInvoice', { subscriber_id: subscriber.id, amount_minor: 100 });
   await twice('changeInvoice', { status: 'paid', row_version: 0 }, invoice);
   await twice('createTransaction', payment);
