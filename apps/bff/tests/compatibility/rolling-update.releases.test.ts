@@ -106,7 +106,9 @@ test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000
 
   await install(other, builtBffPath);
   await expectWorking(pair, writers, one);
-  expect(await findFailingReads(panelOf(pair, other))).toEqual([]);
+  // Only main knows the progress of a bulk action, and a main up to 2.2.0 has none. The page ignores that refusal.
+  const failingReads = await findFailingReads(panelOf(pair, other));
+  expect(failingReads.filter((failure) => !failure.startsWith('/api/subscriber-changes/progress: 404'))).toEqual([]);
   expect(await readRows(panelOf(pair, other))).toMatchObject(rows);
   await expectForwarding(pair, release);
 
