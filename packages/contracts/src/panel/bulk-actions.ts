@@ -1,6 +1,6 @@
 /** One action on many subscribers (docs/mass-changes.md#bulk-actions). */
 import { z } from 'zod';
-import { idSchema } from './primitives.ts';
+import { idSchema, MAX_ID } from './primitives.ts';
 import { subscriberSchema } from './subscribers.ts';
 
 export const MAX_BULK_IDS = 100_000;
@@ -9,12 +9,16 @@ export const MAX_BULK_DAYS = 3_650;
 export const BULK_BODY_LIMITS = { bytes: 2 * 1024 * 1024, values: MAX_BULK_IDS + 1_000 } as const;
 export const TOO_MANY_FOR_BULK = 'A bulk action takes at most 100 000 subscribers. Choose fewer.';
 
+const NO_ID = { error: 'No row has such a number.', abort: true };
+/** Without `abort`, the check would describe each of 100 000 wrong ids, and hold the event loop. */
+const listedIdSchema = z.number().min(1, NO_ID).max(MAX_ID, NO_ID).int();
+
 const action = <Name extends string, Shape extends z.ZodRawShape>(name: Name, shape: Shape) =>
   z
     .object({
       action: z.literal(name),
       ...shape,
-      ids: z.array(idSchema).min(1, 'Choose at least one subscriber.').max(MAX_BULK_IDS, TOO_MANY_FOR_BULK),
+      ids: z.array(listedIdSchema).min(1, 'Choose at least one subscriber.').max(MAX_BULK_IDS, TOO_MANY_FOR_BULK),
       preview: z.boolean().optional().describe('Count and give examples, but save nothing.'),
     })
     .strict();

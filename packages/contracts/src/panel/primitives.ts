@@ -31,8 +31,9 @@ export const newPasswordSchema = z
   .min(8, 'The password must have at least 8 characters.')
   .max(1_000, 'The password may have at most 1000 characters.');
 
+export const MAX_ID = 2_147_483_647;
 /** Id of a row. The limit is the highest value of PostgreSQL's type integer. */
-export const idSchema = z.int().positive().max(2_147_483_647, 'No row has such a number.');
+export const idSchema = z.int().positive().max(MAX_ID, 'No row has such a number.');
 export const rowVersionSchema = z.int().nonnegative();
 export const bytesSchema = z.int().nonnegative().max(Number.MAX_SAFE_INTEGER);
 export const speedKbpsSchema = z
