@@ -6,6 +6,7 @@ import { blockNamed } from '@proxpanel/testbed/manual-blocks';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { cli, paste } from '../support/command-line.ts';
+import { importByApi } from '../support/imports.ts';
 import { expectRefusal } from '../support/panel-status.ts';
 import { sharedPair } from '../support/shared-pair.ts';
 import { waitFor } from '@proxpanel/testbed/wait-for';
@@ -96,4 +97,20 @@ test("the manual's commands list, preview and undo, and name whom they leave", a
   expect(stdout).toContain('Dry run: nothing was changed.');
   expect(stdout).toContain('Undone. Subscribers: 1 changed back, 1 left wholly or in part.');
   expect(await expiries()).toEqual(['2040-01-01', '2041-01-01']);
+});
+
+test('an edited export keeps a renewal that was made since', async () => {
+  const path = '/api/subscribers.csv?search=mass-&with_exported_at=true&with_fixed_ip=true';
+  const file = await (
+    await fetch(main.url + path, { headers: { authorization: `Bearer ${admin.token ?? ''}` } })
+  ).text();
+  await admin.expectOk(admin.post(BULK, { action: 'add_days', days: 30, ids: ids.slice(0, 1) }));
+  const renewed = await expiries();
+  const report = await importByApi(admin, file.replaceAll(',true,', ',false,'), 'update=true');
+  expect(report).toMatchObject({
+    outcome: 'imported',
+    counts: { newer_kept: 1, shortened: 0 },
+    changes: { is_active: 2 },
+  });
+  expect(await expiries()).toEqual(renewed);
 });

@@ -2,8 +2,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { CoaAnswer } from '@proxpanel/contracts/radius/coa';
 import type { Batch, CoaQueue, CoaStore } from '@proxpanel/panel/coa-ports';
+import { runBulkAction } from '@proxpanel/panel/mass-changes/bulk-action';
+import { undoChange } from '@proxpanel/panel/mass-changes/undo-change';
 import { readTables } from '../../lost-rows/row-tables.ts';
+import { ADMIN, seal } from '../../testing/mass-changes.ts';
 import { startPanelDatabase, type PanelDatabase } from '../../testing/panel-database.ts';
+import { createMassChangeStore } from '../mass-changes/store.ts';
 import { createCoaQueue } from './queue.ts';
 import { createCoaStore } from './store.ts';
 
@@ -276,6 +280,19 @@ describe('disconnects', () => {
     await start('bert');
     await change('is_active = false', 'bert');
     expect(await sent()).toEqual(['bert-1 end']);
+  });
+
+  test("a bulk action's disconnects wait too, and its undo withdraws them", async () => {
+    await startMany(101);
+    const deps = { massChanges: createMassChangeStore(database), seal, awaitCopy: () => Promise.resolve(true) };
+    const ids = await deps.massChanges.findIds({ search: 'many-' }, null, 200);
+    await runBulkAction(deps, ADMIN, { action: 'disable', ids }, () => undefined);
+    expect(await sent()).toEqual([]);
+    expect(await held()).toMatchObject({ count: 101 });
+    const id = (await deps.massChanges.list({ limit: 1 })).rows[0]?.id ?? '';
+    await undoChange(deps, { id, actor: 'admin', add_renewals: true, onProgress: () => undefined });
+    expect(await sent()).toEqual([]);
+    expect(await held()).toMatchObject({ count: 0 });
   });
 
   test('of 101 at once none goes, and an admin decides only on those that were shown', async () => {
