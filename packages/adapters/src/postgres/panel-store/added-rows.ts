@@ -2,14 +2,13 @@
  * Implements `AddedRowsPort`. The rows are written with the panel's own role, and not as superuser: the table's name is from another
  * server, and somebody else's trigger may run. The table `added_rows` is written in the same transaction, so no row is added twice.
  */
-import { CompiledQuery } from 'kysely';
 import type { RequestKey } from '@proxpanel/contracts/cluster/lost-rows';
 import type { AddedRowsPort, MainsTable } from '@proxpanel/cluster/ports/lost-row-ports';
 import { renewedExpiry, type Validity } from '@proxpanel/contracts/panel/renewed-expiry';
 import { givenTimeSchema } from '@proxpanel/contracts/primitives';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 import type { Connections } from '../connections/connection.ts';
-import { onlyRow, type Session } from '../connections/session.ts';
+import { onlyRow } from '../connections/session.ts';
 import { detachedInvoicesSql } from '../journal/deletions.ts';
 import { findOrigins } from '../journal/origins.ts';
 import type { OpenSealed } from '../lost-rows/mains-lookups.ts';
@@ -18,6 +17,7 @@ import { sessionsIn } from '../lost-rows/session-subscribers.ts';
 import { accountsIn } from './added-accounts.ts';
 import { withPatientAuditRow } from './audit.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
+import { queryIn } from './mass-changes/transaction.ts';
 import { ADDED_SQL, asAddedRow, KEYS_SQL, recordsIn, type StoredAddition } from './row-records.ts';
 
 /** Advisory-lock key; it must be unique among our locks. */
@@ -60,8 +60,7 @@ export function createAddedRows(
     findOrigins: (ids) => findOrigins(panel, ids),
     change: (listId, work, call = {}) =>
       withPatientAuditRow(panel, async (db, audit) => {
-        const query: Session['query'] = async <Row extends object>(text: string, values: readonly unknown[] = []) =>
-          (await db.executeQuery<Row>(CompiledQuery.raw(text, [...values]))).rows;
+        const query = queryIn(db);
         await query('SELECT pg_advisory_xact_lock($1)', [ADDING_LOCK]);
         const tables = new Map<string, MainsTable | null>();
         const catalog: Catalog = catalogs.get(call) ?? new Map();

@@ -4,8 +4,8 @@ import type { EarlierValues, JournalFacts } from '@proxpanel/panel/import-ports'
 import type { Connections } from '../connections/connection.ts';
 import { hasJournal, readPruningMark } from '../journal/journal-state.ts';
 import type { Changing } from './audit.ts';
+import { SCAN_LIMIT } from './mass-changes/find-changes.ts';
 
-const SCAN_LIMIT = { timeoutMs: 120_000 } as const;
 /** Limits the memory. */
 const MAX_GONE_NAMES = 200_000;
 
