@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { endpoints } from '@proxpanel/contracts/api/endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import { pendingKey, type KeyStore } from './idempotency-ports.ts';
@@ -41,4 +41,27 @@ test('beyond the limit on guesses, a repeat does not tell that its password is r
   const stored = { fingerprint: String(await fingerprint('a0', {})), reply: {} };
   const writes = createKeyedWrites({ ...store, confirm: () => Promise.resolve(stored) }, 'a0');
   await expect(writes(request, () => Promise.reject(limited))).rejects.toBe(limited);
+});
+
+test('repeats of a running write wait outside the database, and get an unknown outcome after 5 s', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const writes = createKeyedWrites(store, 'a0');
+  const saving = Promise.withResolvers<string>();
+  const write = vi.fn<() => Promise<string>>(() => saving.promise);
+  const first = writes(request, write);
+  const repeats = Promise.allSettled(Array.from({ length: 20 }, () => writes(request, write)));
+  await expect(writes({ ...request, key: '2' }, () => Promise.resolve('other'))).resolves.toMatchObject({
+    reply: 'other',
+  });
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(write).toHaveBeenCalledOnce();
+  for (const repeat of await repeats) expect(repeat).toMatchObject({ reason: { code: 'OUTCOME_UNKNOWN' } });
+
+  const late = writes(request, write);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(write).toHaveBeenCalledOnce();
+  saving.resolve('saved');
+  await Promise.all([first, late]);
+  expect(write).toHaveBeenCalledTimes(2);
 });

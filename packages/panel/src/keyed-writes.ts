@@ -1,5 +1,7 @@
 /** Runs a write at most once for each idempotency key (docs/api.md#idempotency-keys). */
 import { createHmac, hash } from 'node:crypto';
+import pTimeout from 'p-timeout';
+import { outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import { Fault } from '@proxpanel/contracts/fault';
 import {
   pendingKey,
@@ -10,7 +12,10 @@ import {
   type StoredKey,
 } from './idempotency-ports.ts';
 
+const MAX_REPEAT_WAIT_MS = 5_000;
+
 export function createKeyedWrites(store: KeyStore, encryptionKey: string | null): KeyedWrites {
+  const inTurn = createTurns();
   return async (request, write) => {
     const key: PendingKey = {
       id: hash('sha256', JSON.stringify([request.username, request.key]), 'base64url'),
@@ -18,14 +23,38 @@ export function createKeyedWrites(store: KeyStore, encryptionKey: string | null)
       // The schema keeps out what the API would not show. Sessions are issued after the commit, so they never get here.
       replyOf: (result) => request.endpoint.reply?.safeParse(result ?? { ok: true }).data ?? null,
     };
-    await store.untilReady();
-    try {
-      return { reply: await pendingKey.run(key, write), isReplay: false };
-    } catch (error) {
-      // A repeat is always refused: by its transaction, or earlier by a check that sees the first write's effect.
-      if (!(error instanceof Fault) || error.status >= 500) throw error;
-      return { reply: replay(key, await store.confirm(key.id), error), isReplay: true };
-    }
+    return inTurn(key.id, () => runOnce(store, key, write));
+  };
+}
+
+async function runOnce(store: KeyStore, key: PendingKey, write: () => Promise<unknown>): ReturnType<KeyedWrites> {
+  await store.untilReady();
+  try {
+    return { reply: await pendingKey.run(key, write), isReplay: false };
+  } catch (error) {
+    // A repeat is always refused: by its transaction, or earlier by a check that sees the first write's effect.
+    if (!(error instanceof Fault) || error.status >= 500) throw error;
+    return { reply: replay(key, await store.confirm(key.id), error), isReplay: true };
+  }
+}
+
+/**
+ * Runs the requests with one key one after the other. The database would do that too, but each repeat of a long write would hold a
+ * connection while it waits. Fault: OUTCOME_UNKNOWN.
+ */
+function createTurns(): <Result>(id: string, work: () => Promise<Result>) => Promise<Result> {
+  const queues = new Map<string, Promise<unknown>>();
+  return (id, work) => {
+    const ahead = queues.get(id);
+    const own =
+      ahead === undefined
+        ? work()
+        : pTimeout(ahead, { milliseconds: MAX_REPEAT_WAIT_MS, message: outcomeUnknown() }).then(work);
+    const all: Promise<unknown> = Promise.allSettled([ahead, own]).then(
+      () => queues.get(id) === all && queues.delete(id),
+    );
+    queues.set(id, all);
+    return own;
   };
 }
 
