@@ -29,3 +29,6 @@ export function cutOffFault(): Fault {
 export function isCutOffRefusal(reasons: readonly Reason[] = []): boolean {
   return reasons.some(({ code }) => code === 'cut_off');
 }
+
+/** Returns whether a request's body asks only what its write would do. */
+export const isPreview = (body: unknown): boolean => (body as { preview?: unknown } | undefined)?.preview === true;

@@ -3,7 +3,7 @@ import type { ClockPort } from '@proxpanel/cluster/ports/ports';
 import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
 import { BRIEF_WAIT_MS, copyWaitOf, outcomeUnknown } from '@proxpanel/contracts/api/copy-wait';
 import type { Endpoint } from '@proxpanel/contracts/api/endpoint';
-import { isSale } from '@proxpanel/contracts/api/writes';
+import { isPreview, isSale } from '@proxpanel/contracts/api/writes';
 import { Fault } from '@proxpanel/contracts/fault';
 
 export interface CopyWaitDeps {
@@ -33,5 +33,3 @@ export async function answerWhenCopied(
   await (wait === 'brief' ? waitAtMost(clock, BRIEF_WAIT_MS, isCopied()) : requireCopy());
   return reply;
 }
-
-const isPreview = (body: unknown): boolean => (body as { preview?: unknown } | undefined)?.preview === true;

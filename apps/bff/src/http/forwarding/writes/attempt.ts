@@ -88,7 +88,7 @@ function uploadCutOff(): Fault {
 }
 
 export function checkUnfinished(): Fault {
-  return new Fault('MAIN_UNREACHABLE', 'Main did not finish checking the file. Nothing was saved: check it again.');
+  return new Fault('MAIN_UNREACHABLE', 'Main did not finish the preview. Nothing was saved: try again.');
 }
 
 export function mainUnavailable(): Attempt {

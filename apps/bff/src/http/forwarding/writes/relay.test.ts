@@ -70,3 +70,18 @@ test.each([
   });
   expect(await reply.text()).toContain(words);
 });
+
+test('without a reply from main, the preview of a bulk action says that nothing was saved', async () => {
+  const send = () => Promise.reject(new Fault('OUTCOME_UNKNOWN', 'No reply.'));
+  const { app, token } = await start({ route: () => 'main', send });
+  app.app.register('bulkAction', () => Promise.reject(new Error('Main previews.')));
+  const reply = await fetch(`${app.url}/api/subscribers/bulk`, {
+    method: 'POST',
+    headers: { authorization: `Bearer ${token}`, 'content-type': 'application/json' },
+    body: JSON.stringify({ action: 'renew', ids: [1], preview: true }),
+  });
+  expect(await reply.json()).toMatchObject({
+    code: 'MAIN_UNREACHABLE',
+    error: expect.stringContaining('Nothing was saved'),
+  });
+});

@@ -5,6 +5,7 @@ import { CALLER_HEADER, POSITION_HEADER, type RelayPort } from '@proxpanel/clust
 import { FORWARDED_HEADER, isForPeople, type Endpoint } from '@proxpanel/contracts/api/endpoint';
 import type { EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { IDEMPOTENCY_HEADER, takesIdempotencyKey } from '@proxpanel/contracts/api/idempotency';
+import { isPreview } from '@proxpanel/contracts/api/writes';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { SessionUser } from '@proxpanel/panel/sessions/session';
 import { settle, tryHere, type Job, type Reply } from './attempt.ts';
@@ -86,7 +87,7 @@ async function answerHere(deps: RelayDeps, incoming: Incoming, runHere: Job['run
 
 function jobOf(incoming: Incoming, runHere: Job['runHere']): Job {
   const { name, endpoint, request, user, signal } = incoming;
-  const isDryRun = name === 'importSubscribers' && request.query['dry_run'] === 'true';
+  const isDryRun = name === 'importSubscribers' ? request.query['dry_run'] === 'true' : isPreview(incoming.input);
   return {
     request: requestOf(incoming),
     isDryRun,
