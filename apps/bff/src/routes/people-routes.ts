@@ -1,6 +1,6 @@
 /** Routes for the panel's people (docs/panel.md#people). */
 import type { Register } from '../http/endpoints/call.ts';
-import { changePerson, createPerson, listPeople, type PeopleDeps } from '@proxpanel/panel/accounts/staff';
+import { changePerson, createPerson, listPeople, type PeopleDeps } from '@proxpanel/panel/accounts/people';
 import type { Revocations } from '@proxpanel/panel/accounts/revocations';
 import type { SignIns } from '@proxpanel/panel/accounts/sign-ins';
 import type { AuditTrail } from '@proxpanel/panel/ports';

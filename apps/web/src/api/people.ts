@@ -1,6 +1,6 @@
 /** The people who may sign in. */
 import { t } from '@lingui/core/macro';
-import type { Person } from '@proxpanel/contracts/accounts/staff';
+import type { Person } from '@proxpanel/contracts/accounts/people';
 import { call } from './client.ts';
 import { ApiError } from './errors.ts';
 

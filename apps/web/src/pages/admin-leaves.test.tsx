@@ -1,5 +1,5 @@
 import type { ApiToken } from '@proxpanel/contracts/accounts/api-tokens';
-import type { Person } from '@proxpanel/contracts/accounts/staff';
+import type { Person } from '@proxpanel/contracts/accounts/people';
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';

@@ -14,7 +14,7 @@ import { lostRowEndpoints } from './endpoints/lost-rows.ts';
 import { massChangeEndpoints } from './endpoints/mass-changes.ts';
 import { notificationEndpoints } from './endpoints/notifications.ts';
 import { panelEndpoints } from './endpoints/panel.ts';
-import { peopleEndpoints } from './endpoints/staff.ts';
+import { peopleEndpoints } from './endpoints/people.ts';
 import { recordEndpoints } from './endpoints/records.ts';
 import { coaEndpoints } from './endpoints/coa.ts';
 import { retentionEndpoints } from './endpoints/retention.ts';

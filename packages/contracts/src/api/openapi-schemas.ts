@@ -9,7 +9,7 @@ import { errorReplySchema } from '../fault.ts';
 import { nasSchema } from '../panel/nas.ts';
 import { statusNodeSchema } from '../cluster/nodes.ts';
 import { operationSchema } from '../cluster/operations.ts';
-import { personSchema } from '../accounts/staff.ts';
+import { personSchema } from '../accounts/people.ts';
 import { reasonSchema, saidSchema } from '../primitives.ts';
 import { auditEntrySchema, bandwidthRuleSchema, invoiceSchema, transactionSchema } from '../panel/records.ts';
 import { resellerSchema } from '../panel/resellers.ts';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import type { Person } from '@proxpanel/contracts/accounts/staff';
+import type { Person } from '@proxpanel/contracts/accounts/people';
 import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'react-router';

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { changePersonBodySchema, createPersonBodySchema, type Person } from '@proxpanel/contracts/accounts/staff';
+import { changePersonBodySchema, createPersonBodySchema, type Person } from '@proxpanel/contracts/accounts/people';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';

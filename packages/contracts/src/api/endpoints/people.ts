@@ -1,6 +1,6 @@
 /** Endpoints for the panel's people (docs/panel.md#people). */
 import type { Endpoint } from '../endpoint.ts';
-import * as people from '../../accounts/staff.ts';
+import * as people from '../../accounts/people.ts';
 import { okReplySchema } from '../../primitives.ts';
 import { sessionListReplySchema } from '../../accounts/sessions.ts';
 import * as tokens from '../../accounts/api-tokens.ts';

@@ -1,6 +1,6 @@
 /** Lists, adds and changes the people who may sign in (docs/panel.md#people). */
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
-import type { Person } from '@proxpanel/contracts/accounts/staff';
+import type { Person } from '@proxpanel/contracts/accounts/people';
 import type { AccountStore, StoredUser } from '../ports.ts';
 import { requirePassword, type Caller, type OwnAccountDeps } from './own-account.ts';
 import { hashPassword } from './password.ts';
