@@ -1,4 +1,4 @@
--- The panel's database after the migration 0037_journal_passwords, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0038_staff_role, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -799,9 +799,13 @@ CREATE TABLE users (
   row_version integer NOT NULL DEFAULT 0,
   sessions_valid_from timestamp(3) with time zone,
   second_factor jsonb,
+  staff_state text,
   CONSTRAINT users_pkey PRIMARY KEY (id),
   CONSTRAINT users_username_key UNIQUE (username)
 );
+CREATE TRIGGER panel_switch_staff BEFORE UPDATE OF is_active ON users
+  FOR EACH ROW WHEN (new.staff_state = old.staff_state)
+  EXECUTE FUNCTION panel_switch_staff();
 
 -- Views -----------------------------------------------------------------------
 
@@ -1965,6 +1969,18 @@ AS $function$
     bound := panel_find_subscriber(given, bound);
     RETURN (SELECT id FROM subscribers WHERE subscribers.id = bound.subscriber_id AND subscribers.created_at = bound.subscriber_created_at);
   END $function$;
+
+CREATE FUNCTION panel_switch_staff()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SET search_path TO 'pg_catalog', 'pg_temp'
+AS $function$
+   BEGIN
+     NEW.staff_state := CASE WHEN NEW.is_active THEN 'active' ELSE 'disabled' END;
+     NEW.is_active := false;
+     RETURN NEW;
+   END $function$;
+REVOKE ALL ON FUNCTION panel_switch_staff() FROM PUBLIC;
 
 CREATE FUNCTION panel_time_of(written text)
  RETURNS timestamp with time zone

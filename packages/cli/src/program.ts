@@ -44,7 +44,7 @@ import { runRestore } from './commands/restore.ts';
 import { parseSeedNumber, runSeed, type SeedOptions } from './commands/seed.ts';
 import { addUndeleteCommands } from './commands/undelete.ts';
 import { addUndoCommand } from './commands/undo.ts';
-import { addUser, changeUser, listUsers, turnOffSecondFactor } from './commands/users.ts';
+import { addUser, changeRole, changeUser, listUsers, turnOffSecondFactor } from './commands/users.ts';
 import { addTokenCommands } from './commands/tokens.ts';
 import { addPlacementCommands } from './cluster/placement.ts';
 import { switchArgument } from './cluster/switch-argument.ts';
@@ -418,9 +418,18 @@ user
   .description('for a user who has lost the phone and the recovery codes: the password alone is enough again')
   .action((_off: string, name: string) => turnOffSecondFactor(readCliEnvironment(givenEnvFile()), name));
 user
+  .command('role')
+  .argument('<name>', 'user name')
+  .argument('<role>', 'admin, staff or viewer')
+  .description("changes the role, and ends the user's sessions")
+  .action((name: string, role: string) => changeRole(readCliEnvironment(givenEnvFile()), name, role));
+user
   .command('add')
   .argument('<name>', 'user name')
-  .requiredOption('--role <role>', 'admin, viewer (can look, but changes nothing) or reseller')
+  .requiredOption(
+    '--role <role>',
+    'admin, staff (single subscribers and invoices), viewer (can look, but changes nothing) or reseller',
+  )
   .description('adds a user; the password is read from standard input, or made and printed once')
   .action(async (name: string, options: { role: string }) => {
     await addUser(readCliEnvironment(givenEnvFile()), name, options.role);

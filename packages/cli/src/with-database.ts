@@ -1,5 +1,6 @@
 /** Lets a command work on the panel's own tables, with the panel running or stopped. */
 import type { Environment } from '@proxpanel/adapters/environment/environment';
+import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
 import { Fault } from '@proxpanel/contracts/fault';
 import { followNodeFile, openNodeFile } from '@proxpanel/adapters/host/state/node-file-store';
 import { takeStateLock } from '@proxpanel/adapters/host/state/state-lock';
@@ -29,7 +30,7 @@ export interface DatabaseWork {
  */
 export async function withDatabase<Result>(
   { environment, program, readOnlySentence, isNoSale }: DatabaseWork,
-  work: (connections: Connections, copyWait: CommandsCopyWait) => Promise<Result>,
+  work: (connections: Connections, copyWait: CommandsCopyWait, nodeFile: Pick<NodeFilePort, 'get'>) => Promise<Result>,
 ): Promise<Result> {
   const { databaseUrl, panelDatabaseUrl, stateDir } = environment;
   const log = createLogger('warn');
@@ -49,7 +50,7 @@ export async function withDatabase<Result>(
       throw new Fault('READ_ONLY', readOnlySentence);
     }
     await copyWait.requireSelling();
-    return await work(connections, copyWait);
+    return await work(connections, copyWait, nodeFile);
   } finally {
     await copyWait.close();
     await connections.close();

@@ -82,5 +82,5 @@ export const severitySchema = z.enum(['info', 'warning', 'critical']);
 export type Severity = z.infer<typeof severitySchema>;
 
 /** A viewer sees most of what an admin sees, and changes nothing (docs/panel.md#people). */
-export const userRoleSchema = z.enum(['admin', 'viewer', 'reseller']);
+export const userRoleSchema = z.enum(['admin', 'staff', 'viewer', 'reseller']);
 export type UserRole = z.infer<typeof userRoleSchema>;

@@ -1,5 +1,6 @@
-/** Reads the data of the dashboard: counts that are at most 30 s old. Only resellers do not see the load of this server. */
+/** Reads the data of the dashboard: counts that are at most 30 s old. */
 import type { User } from '@proxpanel/contracts/accounts/auth';
+import { hasRight } from '@proxpanel/contracts/accounts/rights';
 import type { DashboardReply } from '@proxpanel/contracts/panel/dashboard';
 import { ownerOf } from './ownership.ts';
 import type { CountCache, CountStore, DashboardCounts, Owner } from './ports.ts';
@@ -30,7 +31,7 @@ export function createDashboard(deps: DashboardDeps): (user: User) => Promise<Da
 
   return async (user) => {
     const owner = ownerOf(user);
-    const server = user.role === 'reseller' ? null : deps.ownFigures();
+    const server = hasRight(user, 'seeServerLoad') ? deps.ownFigures() : null;
     const cached = await deps.countCache.read(owner);
     if (cached !== null) return { ...cached, source: 'cache', server };
     const counts = await countOnce(owner);

@@ -1,17 +1,17 @@
-/**
- * Says whose rows a user may see and change. null: the rows of everybody, for an admin. A reseller gets only their own rows.
- */
+/** Says whose rows a user may see and change. */
 import type { User } from '@proxpanel/contracts/accounts/auth';
+import { hasRight } from '@proxpanel/contracts/accounts/rights';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { Owner } from './ports.ts';
 
+/** null: the rows of everybody. */
 export function ownerOf(user: User): Owner {
-  return user.role === 'reseller' ? user.username : null;
+  return hasRight(user, 'seeAllSubscribers') ? null : user.username;
 }
 
 /** @throws Fault ADMIN_ONLY. */
 export function requireMayChooseReseller(user: User): void {
-  if (user.role === 'reseller')
+  if (!hasRight(user, 'chooseReseller'))
     throw new Fault('ADMIN_ONLY', 'Only an admin gives a subscriber to another reseller.', { field: 'reseller_id' });
 }
 

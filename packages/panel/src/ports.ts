@@ -14,6 +14,7 @@ import type { BodyOf, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import type { Nas } from '@proxpanel/contracts/panel/nas';
 import type { BandwidthRule, Invoice, PageQuery } from '@proxpanel/contracts/panel/records';
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
+import type { PersonRole } from '@proxpanel/contracts/accounts/people';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { SignIn } from '@proxpanel/contracts/accounts/sessions';
 import type { Service } from '@proxpanel/contracts/panel/services';
@@ -50,7 +51,7 @@ export interface UserStore {
   /** Finds the user with exactly this name. With `ignoreCase` and no such user, finds the only one whose name differs in case alone. */
   findByName(username: string, options?: { readonly ignoreCase: boolean }): Promise<StoredUser | null>;
   /**
-   * Throws DUPLICATE when the name is taken.
+   * Throws DUPLICATE when the name is taken, in any letter case.
    *
    * @param actor who adds the user, for the audit log. Missing: no signed-in person.
    */
@@ -59,6 +60,7 @@ export interface UserStore {
 }
 
 export interface AccountChange extends Partial<Pick<StoredUser, 'passwordHash' | 'isActive' | 'secondFactor'>> {
+  readonly role?: PersonRole | undefined;
   /** If the account has another value by now, the change is refused with NOT_SIGNED_IN. */
   readonly ifSessionsFromMs?: number;
 }
@@ -69,9 +71,9 @@ export interface AccountStore {
   /** Returns all users, sorted by name. */
   list(): Promise<StoredUser[]>;
   /**
-   * Changes the password, the second factor, or whether the user may sign in. Each call ends all sessions of this user.
-   * Without a change, it does only this. Returns the user. Throws NOT_FOUND. Throws IN_USE if this would switch off the last
-   * admin.
+   * Changes the role, the password, the second factor, or whether the user may sign in. Each call ends all sessions of this user.
+   * Without a change, it does only this. Returns the user. Faults: NOT_FOUND; IN_USE if no admin who can sign in would remain;
+   * INVALID_REQUEST for the role of a reseller.
    */
   change(username: string, change: AccountChange, actor: string): Promise<StoredUser>;
 }
@@ -179,7 +181,8 @@ export type ExportedInvoice = Omit<Invoice, 'number' | 'row_version'>;
  * A cursor of another list causes INVALID_REQUEST.
  */
 export interface RecordStore {
-  listAudit(query: ListAuditQuery): Promise<ReplyOf<'listAudit'>>;
+  /** @param entities leaves out the entries about other kinds of record. */
+  listAudit(query: ListAuditQuery, entities?: readonly string[]): Promise<ReplyOf<'listAudit'>>;
   listAuditActors(): Promise<string[]>;
   listTransactions(query: PageQuery): Promise<ReplyOf<'listTransactions'>>;
   /** Throws INVALID_REQUEST when there is no such reseller. */

@@ -8,6 +8,7 @@ import type { Connections } from '@proxpanel/adapters/postgres/connections/conne
 import { createTokenStore } from '@proxpanel/adapters/postgres/panel-store/api-tokens';
 import { createRevocationStore } from '@proxpanel/adapters/postgres/panel-store/revocations';
 import { createSignInStore } from '@proxpanel/adapters/postgres/panel-store/sign-ins';
+import { membersWithoutStaff } from '@proxpanel/adapters/postgres/panel-store/staff-offer';
 import { createResellerStore, createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
 import { createRevocationCache } from '@proxpanel/adapters/redis/panel-revocations';
 import type { RedisConnection } from '@proxpanel/adapters/redis/redis-connection';
@@ -41,6 +42,8 @@ export interface AccessSurroundings {
   readonly takesWrites: () => boolean;
   /** Tells main which sessions were signed out on this server. Does nothing when no other server is main. */
   readonly tellMain: (revocations: readonly Revocation[]) => Promise<void>;
+  /** Returns false if main knows the code as used, and true when no other server is main. */
+  readonly spendOnMain: (code: Revocation) => Promise<boolean>;
   /** Tells main which sessions have begun on this server. Does nothing when no other server is main. */
   readonly tellMainOfSignIns: (signIns: readonly SignIn[]) => Promise<void>;
   readonly untilMembersAreKnown: () => Promise<void>;
@@ -51,7 +54,7 @@ export interface AccessSurroundings {
 export async function openAccess(surroundings: AccessSurroundings, redis: RedisConnection, seal: ColumnSeal) {
   const { environment, log, clock, random, nodeFile, takesWrites, untilMembersAreKnown } = surroundings;
   const { nowMs, startTimer } = clock;
-  const { panel } = surroundings.connections;
+  const { panel, cluster } = surroundings.connections;
   const inStateDir = { stateDir: environment.stateDir, log };
   const common = { mayStore: takesWrites, nowMs, startTimer, log };
   const list = createRevocationList(nowMs);
@@ -62,6 +65,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     cache: createRevocationCache(redis, nowMs),
     file: await openRevocationFile(inStateDir),
     tellMain: (revoked) => surroundings.tellMain(revoked.map(toWire)),
+    spendOnMain: (code) => surroundings.spendOnMain(toWire(code)),
   });
   const mainsRevocations = surroundings.followMainsRevocations((sent) => revocations.learnFromMain(sent.map(fromWire)));
   const users = createUserStore(panel);
@@ -87,6 +91,7 @@ export async function openAccess(surroundings: AccessSurroundings, redis: RedisC
     accounts,
     credentials,
     commands: surroundings.commands,
+    membersWithoutStaff: () => membersWithoutStaff(cluster, nodeFile),
     sessions,
     revocations,
     mainsRevocations,

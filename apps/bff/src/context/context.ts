@@ -21,7 +21,7 @@ import { readStatus } from '@proxpanel/cluster/status/read-status';
 import { followMainsRevocations, termAsMain } from '@proxpanel/cluster/peers/fetch-revocations';
 import { holdUntilListIsNew } from '@proxpanel/cluster/peers/hear-who-left';
 import { createRoleState } from '@proxpanel/cluster/state/role-state';
-import { sendRevocations, sendSignIns } from '@proxpanel/cluster/parity/tell-main-of-sessions';
+import { sendRevocations, sendSignIns, spendOnMain } from '@proxpanel/cluster/parity/tell-main-of-sessions';
 import { createStatusCache } from '@proxpanel/cluster/status/status-cache';
 import { switchSecret } from '@proxpanel/cluster/membership/rotation/take-rotation';
 import { createPanel, describePanel, registerPanelRoutes, type Panel, type ClusterFactsForPanel } from './panel.ts';
@@ -141,6 +141,7 @@ export async function createContext(
     takesWrites: () => cluster.roles.view().writesAllowed,
     awaitCopy: (slackBytes) => awaitCopy(cluster, slackBytes),
     tellMain: (revocations) => sendRevocations(cluster, revocations),
+    spendOnMain: (code) => spendOnMain(cluster, code),
     tellMainOfSignIns: (signIns) => sendSignIns(cluster, signIns),
     untilMembersAreKnown: () => holdUntilListIsNew(cluster),
     followMainsRevocations: (learn) => followMainsRevocations(cluster, learn),
@@ -310,7 +311,7 @@ function createRoutes(
   );
   registerChannelRoutes(register, panel, (channel, sent) => logTestNotification(cluster, channel, sent));
   registerRouterRoutes(register, cluster, panel.devices);
-  registerCoaRoutes(register, outside.coa);
+  registerCoaRoutes(register, outside.coa, panel);
   registerClusterPeopleRoutes(register, cluster, status);
   registerChecklistRoutes(register, cluster, status);
   registerClusterScriptRoutes(register, cluster, status);

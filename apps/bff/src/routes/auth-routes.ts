@@ -27,7 +27,7 @@ export interface AuthRouteDeps extends ChangeAccountDeps {
   readonly browsers: Devices;
   readonly nowMs: () => number;
   readonly sessions: Pick<Sessions, 'issue' | 'renew'>;
-  readonly revocations: Pick<Revocations, 'revoke' | 'take' | 'readPage'>;
+  readonly revocations: Pick<Revocations, 'revoke' | 'take' | 'spendForMember' | 'readPage'>;
   readonly signIns: Pick<SignIns, 'note' | 'take' | 'list' | 'find'>;
   /**
    * After a join, main's accounts replace this server's own accounts. Returns the time when this happened; null: they are
@@ -118,6 +118,11 @@ function registerMemberRoutes(register: Register, deps: AuthRouteDeps): void {
   register('takeRevocations', async ({ body }) => {
     await deps.revocations.take(body.revocations.map(fromWire));
     return { ok: true as const };
+  });
+
+  register('spendCode', async ({ body }) => {
+    if (deps.termAsMain() === null) throw new Fault('NOT_MAIN', 'This server is not main.');
+    return { is_first: await deps.revocations.spendForMember(fromWire(body)) };
   });
 
   register('takeSignIns', async ({ body }) => {

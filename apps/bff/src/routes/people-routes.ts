@@ -12,7 +12,7 @@ export interface PeopleRouteDeps extends PeopleDeps {
 }
 
 export function registerPeopleRoutes(register: Register, deps: PeopleRouteDeps): void {
-  register('listPeople', async () => ({ people: await listPeople(deps) }));
+  register('listPeople', () => listPeople(deps));
   register('createPerson', ({ user, body }) => createPerson(deps, user, body));
   register('changePerson', ({ user, params, body }) => changePerson(deps, user, params.name, body));
   register('listSessionsOf', ({ user, params }) => deps.signIns.list(params.name, user));

@@ -1,5 +1,6 @@
 /** Routes for transactions, invoices, bandwidth rules, settings, the audit log and the dashboard (docs/api.md). */
 import type { Register } from '../http/endpoints/call.ts';
+import { COUNTER_ENTITIES, hasRight } from '@proxpanel/contracts/accounts/rights';
 import { idOfPath } from '@proxpanel/panel/ownership';
 import type {
   BandwidthRuleStore,
@@ -26,7 +27,9 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   const { records, bandwidthRules, settings, radiusSettings } = deps;
   const readDashboard = createDashboard(deps);
   register('dashboard', ({ user }) => readDashboard(user));
-  register('listAudit', ({ query }) => records.listAudit(query));
+  register('listAudit', ({ user, query }) =>
+    records.listAudit(query, hasRight(user, 'seeWholeAuditLog') ? undefined : COUNTER_ENTITIES),
+  );
   register('listAuditActors', async () => ({ actors: await records.listAuditActors() }));
   register('listTransactions', ({ query }) => records.listTransactions(query));
   register('createTransaction', ({ user, body }) => records.insertTransaction(body, user.username));

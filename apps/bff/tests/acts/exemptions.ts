@@ -11,7 +11,7 @@ const CHANGES_LOGINS =
 const THE_REPAIR = 'It makes a list, or settles its rows.';
 
 export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
-  [PART_OF_AN_ACT]: ['turnOffSecondFactor', 'takeRevocations', 'takeSignIns'],
+  [PART_OF_AN_ACT]: ['turnOffSecondFactor', 'takeRevocations', 'spendCode', 'takeSignIns'],
   [WRITES_NO_ROW]: [
     'refresh',
     'testConnection',

@@ -58,6 +58,7 @@ export const COMMAND_ACTS: Readonly<Record<string, Act>> = {
   },
   async user({ server }) {
     await runCommand(server, 'user', 'add', 'from-the-host', '--role', 'viewer');
+    await runCommand(server, 'user', 'role', 'from-the-host', 'staff');
     await runCommand(server, 'user', 'disable', 'clerk');
   },
   token: ({ server }) => runCommand(server, 'token', 'create', 'from-the-host', '--scope', 'metrics'),

@@ -58,10 +58,16 @@ const withAccessToken: Expected = {
 
 const admitted: Expected = { ...withAccessToken, user: SERVED, seller: SERVED, viewer: SERVED, admin: SERVED };
 
+/** Written out, so that opening another endpoint to staff takes a second look. */
+const FOR_STAFF =
+  /^(\w+ \/api\/(auth\/.*|subscribers(\/:id(\/.*)?)?|invoices(\/:id)?)|GET \/api\/(dashboard|invoice-totals|services|settings|audit-log))$/;
+const asStaff = ({ method, path }: Row): string => (FOR_STAFF.test(`${method} ${path}`) ? SERVED : 'ADMIN_ONLY');
+
 const expectedOf: Record<string, Expected> = {
   nobody: refused,
   'a reseller': { ...admitted, viewer: 'ADMIN_ONLY', admin: 'ADMIN_ONLY' },
   'a viewer': { ...admitted, seller: 'ADMIN_ONLY', admin: 'ADMIN_ONLY' },
+  staff: { ...withAccessToken, user: asStaff, seller: asStaff, viewer: asStaff, admin: asStaff },
   'an admin': admitted,
   'an admin of another member': admitted,
   'an admin of a removed server': withAccessToken,
@@ -109,6 +115,7 @@ const callersOf = ({ sessions }: TestApp): Record<string, Caller> => ({
   nobody: () => ({}),
   'a reseller': personOf(sessions, 'reseller'),
   'a viewer': personOf(sessions, 'viewer'),
+  staff: personOf(sessions, 'staff'),
   'an admin': personOf(sessions, 'admin'),
   'an admin of another member': adminOfServer(keys.member),
   'an admin of a removed server': adminOfServer(keys.removed),

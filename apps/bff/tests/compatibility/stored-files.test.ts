@@ -146,6 +146,19 @@ test.each(releasesWith('secondary/notification-targets.json'))('the channels of 
   expect(secrets).toEqual(expect.arrayContaining(Object.values(CHANNEL_SECRETS).flatMap(Object.values)));
 });
 
+test.each(releasesWith('secondary/accounts.json'))(
+  'staff stay out of the list of accounts that %s reads',
+  async (release) => {
+    const state = copyOf(release);
+    const stored = state.read('accounts.json') as object;
+    const file = await openAccountFile(state);
+    const all = [...file.found, { username: 'clerk', role: 'staff', createdAtMs: 1, sessionsFromMs: 2 } as const];
+    await file.save(all);
+    expect(state.read('accounts.json')).toMatchObject(stored);
+    expect((await openAccountFile(state)).found).toEqual(all);
+  },
+);
+
 test.each(releasesWith('secondary/accounts.json'))('accounts.json of %s opens whole', async (release) => {
   const state = copyOf(release);
   const stored = state.read('accounts.json');

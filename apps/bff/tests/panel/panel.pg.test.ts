@@ -23,6 +23,9 @@ describe('sessions', async () => {
 describe('mass-changes', async () => {
   await import('./mass-changes.suite.ts');
 });
+describe('staff', async () => {
+  await import('./staff.suite.ts');
+});
 // Last, because it loses main.
 describe('panel-failover', async () => {
   await import('./panel-failover.suite.ts');

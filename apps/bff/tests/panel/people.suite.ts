@@ -36,8 +36,8 @@ test('a viewer reads records and the cluster on both servers, and changes nothin
   const onMain = await main.panel().signIn(vera.username, vera.password);
   const onOther = await other.panel().signIn(vera.username, vera.password);
   const { people } = await onMain.expectOk(onMain.get<ReplyOf<'listPeople'>>('/api/people'));
-  const staff = people.filter(({ role }) => role !== 'reseller');
-  expect(staff.map(({ username, role }) => `${username} ${role}`)).toEqual(['admin admin', 'vera viewer']);
+  const employees = people.filter(({ role }) => role !== 'reseller');
+  expect(employees.map(({ username, role }) => `${username} ${role}`)).toEqual(['admin admin', 'vera viewer']);
   const lists = ['subscribers', 'services', 'nas', 'resellers', 'invoices', 'audit-log', 'dashboard', 'cluster/status'];
   for (const panel of [onMain, onOther]) {
     for (const path of lists) expect([path, (await panel.get(`/api/${path}`)).status]).toEqual([path, 200]);

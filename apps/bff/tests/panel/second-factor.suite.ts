@@ -38,6 +38,13 @@ test('a code that one server has taken is refused by both, at once', async () =>
   }
 }, 120_000);
 
+test('a recovery code that both servers get at the same time opens one session', async () => {
+  for (const code of recoveryCodes.slice(0, 5)) {
+    const answers = await Promise.all([main, other].map((server) => signInWithCode(server, 'ann', code)));
+    expect(answers.toSorted()).toEqual(['WRONG_CODE', 'signed in']);
+  }
+});
+
 test('the list of people says who has one', async () => {
   const admin = await other.panel().signIn();
   const { people } = await admin.expectOk(admin.get<ReplyOf<'listPeople'>>('/api/people'));

@@ -9,7 +9,9 @@ import {
   type QueryFunctionContext,
   type UseQueryResult,
 } from '@tanstack/react-query';
-import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import type { BodyInputOf, EndpointName } from '@proxpanel/contracts/api/endpoints';
+import { hasRight, type Right } from '@proxpanel/contracts/accounts/rights';
+import { rolesFor } from '@proxpanel/contracts/api/staff-endpoints';
 import { call, keepSignedIn } from './client.ts';
 import { isNotSignedIn } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
@@ -24,6 +26,20 @@ export function canSeeAll(me: Pick<MeReply, 'user'> | null | undefined): boolean
 
 export function isAdmin(me: Pick<MeReply, 'user'> | null | undefined): boolean {
   return me?.user.role === 'admin';
+}
+
+/** Says whether the server lets this person call the endpoint. The page offers nothing else. */
+export function mayCall(me: Pick<MeReply, 'user'> | null | undefined, name: EndpointName): boolean {
+  return me != null && rolesFor(name).includes(me.user.role);
+}
+
+export function useMayCall(name: EndpointName): boolean {
+  return mayCall(useMe().data, name);
+}
+
+export function useRight(right: Right): boolean {
+  const me = useMe().data;
+  return me != null && hasRight(me.user, right);
 }
 
 async function readMe({ client, signal }: QueryFunctionContext): Promise<MeReply | null> {

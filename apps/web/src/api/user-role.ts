@@ -3,6 +3,11 @@ import { t } from '@lingui/core/macro';
 import type { UserRole } from '@proxpanel/contracts/roles';
 
 export function userRoleText(role: UserRole): string {
-  const words: Record<UserRole, string> = { admin: t`admin`, viewer: t`viewer`, reseller: t`reseller` };
+  const words: Record<UserRole, string> = {
+    admin: t`admin`,
+    staff: t`staff`,
+    viewer: t`viewer`,
+    reseller: t`reseller`,
+  };
   return words[role];
 }

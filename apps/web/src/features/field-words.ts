@@ -113,7 +113,7 @@ const values = (): Readonly<Record<string, Readonly<Record<string, string>>>> =>
     renew_all: t`all renewals`,
     mixed: t`parts of both versions`,
   },
-  role: { admin: t`admin`, viewer: t`viewer`, reseller: t`reseller` },
+  role: { admin: t`admin`, staff: t`staff`, viewer: t`viewer`, reseller: t`reseller` },
   second_factor: { on: t`on`, off: t`off` },
   sessions: { ended: t`ended`, 'one ended': t`one ended` },
 });

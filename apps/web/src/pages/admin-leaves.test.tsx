@@ -124,6 +124,13 @@ test('a revocation that fails midway shows why and what is left, and can be repe
   expect(stored.tokens).toEqual([]);
 });
 
+test('an admin who has got another role and left tokens gets a reminder too', async () => {
+  serve({ ...omar, role: 'staff' }, [grafana]);
+  openPanel('/settings/people');
+  const reminder = within(await screen.findByRole('region', { name: 'omar is no longer an admin' }));
+  expect(reminder.getByText('grafana')).toBeTruthy();
+});
+
 test('on a later visit, only an admin who has left tokens gets a reminder, and a viewer sees no buttons in it', async () => {
   serve(disabled, [grafana]);
   server.use(

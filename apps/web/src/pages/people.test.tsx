@@ -14,10 +14,10 @@ const vera: Person = { username: 'vera', role: 'viewer', is_active: true, has_se
 const rita: Person = { username: 'rita', role: 'reseller', is_active: false, has_second_factor: false };
 
 /** Answers with these people, and notes what the page changes. */
-function peopleAre(people: readonly Person[]): unknown[] {
+function peopleAre(people: readonly Person[], older: readonly string[] = []): unknown[] {
   const bodies: unknown[] = [];
   server.use(
-    http.get('/api/people', () => HttpResponse.json({ people })),
+    http.get('/api/people', () => HttpResponse.json({ people, members_without_staff: older })),
     http.post('/api/people', async ({ request }) => {
       bodies.push(await request.json());
       return HttpResponse.json(vera, { status: 201 });
@@ -61,6 +61,32 @@ test('an admin adds a viewer, and later switches the viewer off', async () => {
       { is_active: false, own_password: 'admins-own' },
     ]);
   });
+});
+
+test("an admin changes a colleague's role and resets the second factor, but not their own", async () => {
+  server.use(signedInAs('admin'));
+  const bodies = peopleAre([admin, { ...vera, has_second_factor: true }]);
+  const user = openPanel('/settings/people');
+  await user.click(await screen.findByRole('button', { name: 'Edit vera' }));
+  const editing = within(await screen.findByRole('dialog', { name: 'Edit vera' }));
+  await user.selectOptions(editing.getByLabelText('Role'), 'staff');
+  await user.click(editing.getByLabelText('Reset the second factor'));
+  await user.type(editing.getByLabelText('Your own password'), 'admins-own');
+  await user.click(editing.getByRole('button', { name: 'Save' }));
+  await expect.poll(() => bodies).toEqual([{ role: 'staff', has_second_factor: false, own_password: 'admins-own' }]);
+  await user.click(await screen.findByRole('button', { name: 'Edit admin' }));
+  await screen.findByRole('dialog', { name: 'Edit admin' });
+  expect(screen.queryByLabelText('Reset the second factor')).toBeNull();
+});
+
+test('the role staff is not offered while a member does not know it', async () => {
+  server.use(signedInAs('admin'));
+  peopleAre([admin], ['Tripoli']);
+  const user = openPanel('/settings/people');
+  await screen.findByRole('table');
+  await user.click(screen.getByRole('button', { name: 'Add a person' }));
+  await screen.findByText('The role staff is offered once Tripoli is updated.');
+  expect(screen.getAllByRole<HTMLOptionElement>('option').map(({ value }) => value)).toEqual(['viewer', 'admin']);
 });
 
 test('marks the active accounts that need a new password, and says what to do', async () => {

@@ -1,13 +1,16 @@
 /** `proxpanel-cluster user …`: the panel's accounts, also for somebody who cannot sign in to the page any more. */
 import { buffer } from 'node:stream/consumers';
+import { personRoleSchema } from '@proxpanel/contracts/accounts/people';
 import { userRoleSchema } from '@proxpanel/contracts/roles';
 import type { Environment } from '@proxpanel/adapters/environment/environment';
 import { Fault } from '@proxpanel/contracts/fault';
 import { createUser, newPassword } from '@proxpanel/panel/accounts/create-user';
+import { requireKnownRole } from '@proxpanel/panel/accounts/staff-role';
 import type { StoredUser } from '@proxpanel/panel/ports';
 import { idOfCredentials } from '@proxpanel/panel/revocation-ids';
 import type { DatabasePool } from '@proxpanel/adapters/postgres/connections/pool';
 import { createRevocationStore } from '@proxpanel/adapters/postgres/panel-store/revocations';
+import { membersWithoutStaff } from '@proxpanel/adapters/postgres/panel-store/staff-offer';
 import { createUserStore } from '@proxpanel/adapters/postgres/panel-store/users';
 import { actorOfHost } from '../cli-environment.ts';
 import { withDatabase } from '../with-database.ts';
@@ -85,6 +88,26 @@ export async function changeUser(
   });
 }
 
+/** Also ends all sessions of this user. Faults: INVALID_REQUEST, NOT_FOUND, NOT_AVAILABLE; IN_USE for the last admin; READ_ONLY on a secondary. */
+export async function changeRole(environment: Environment, username: string, roleText: string): Promise<void> {
+  const { data: role } = personRoleSchema.safeParse(roleText);
+  if (role === undefined)
+    throw new Fault('INVALID_REQUEST', `The role must be admin, staff or viewer, not "${roleText}".`);
+  const work = {
+    environment,
+    program: 'proxpanel-cluster user role',
+    readOnlySentence: 'This server is a secondary; change the user on the main server.',
+    isNoSale: true,
+  };
+  await withDatabase(work, async ({ panel, cluster }, copyWait, nodeFile) => {
+    await requireKnownRole({ membersWithoutStaff: () => membersWithoutStaff(cluster, nodeFile) }, role);
+    const user = await createUserStore(panel).change(username, { role }, actorOfHost());
+    await copyWait.requireCopy();
+    process.stdout.write(`${username} has the role ${role}.\n`);
+    await warnIfOutdated(panel, user);
+  });
+}
+
 async function warnIfOutdated(panel: DatabasePool, user: StoredUser): Promise<void> {
   const id = idOfCredentials(user);
   if (!user.isActive || !(await createRevocationStore(panel).list()).some(({ jti }) => jti === id)) return;
@@ -104,13 +127,17 @@ function shownOnce(madePassword: string | null): string {
 export async function addUser(environment: Environment, username: string, roleText: string): Promise<void> {
   const role = userRoleSchema.safeParse(roleText);
   if (!role.success)
-    throw new Fault('INVALID_REQUEST', `The role must be admin, viewer or reseller, not "${roleText}".`);
+    throw new Fault('INVALID_REQUEST', `The role must be admin, staff, viewer or reseller, not "${roleText}".`);
   const work = {
     environment,
     program: 'proxpanel-cluster user add',
     readOnlySentence: 'This server is a secondary; add the user on the main server, and it appears here.',
   };
-  await withDatabase(work, async (connections, copyWait) => {
+  await withDatabase(work, async (connections, copyWait, nodeFile) => {
+    await requireKnownRole(
+      { membersWithoutStaff: () => membersWithoutStaff(connections.cluster, nodeFile) },
+      role.data,
+    );
     const password = await passwordFromInput();
     const created = await createUser(
       { users: createUserStore(connections.panel) },

@@ -32,7 +32,10 @@ import { acceptGoBack } from '../switchover/go-back/accept-go-back.ts';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 
 /** Members also tell each other which sessions have begun and ended. The panel answers that itself. */
-export type AnsweredName = Exclude<PeerEndpointName, 'takeRevocations' | 'listRevocations' | 'takeSignIns'>;
+export type AnsweredName = Exclude<
+  PeerEndpointName,
+  'takeRevocations' | 'spendCode' | 'listRevocations' | 'takeSignIns'
+>;
 
 export interface MemberCall<Name extends EndpointName> {
   readonly body: BodyOf<Name>;

@@ -19,6 +19,13 @@ export async function sendRevocations(context: Teller, revocations: readonly Rev
   await context.peers.call('takeRevocations', main, body, { timeoutMs: SEND_TIMEOUT_MS });
 }
 
+/** Uses up a code on main. Returns false if it was used before, and true if no other server is main. Faults: those of PeerPort.call. */
+export async function spendOnMain(context: Teller, code: Revocation): Promise<boolean> {
+  const main = mainOf(context);
+  if (main === null) return true;
+  return (await context.peers.call('spendCode', main, code, { timeoutMs: SEND_TIMEOUT_MS })).body.is_first;
+}
+
 /** Sends new sessions to main, at most SIGN_INS_PER_CALL in one call. Otherwise like `sendRevocations`. */
 export async function sendSignIns(context: Teller, signIns: readonly SignIn[]): Promise<void> {
   const main = mainOf(context);

@@ -33,6 +33,7 @@ export type PeerEndpointName = Extract<
   | 'uploadManifest'
   | 'upload'
   | 'takeRevocations'
+  | 'spendCode'
   | 'listRevocations'
   | 'takeSignIns'
   | 'takeRotation'

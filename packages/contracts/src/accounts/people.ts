@@ -19,7 +19,15 @@ export const personSchema = z.object({
 });
 export type Person = z.infer<typeof personSchema>;
 
-export const peopleReplySchema = z.object({ people: z.array(personSchema) });
+export const peopleReplySchema = z.object({
+  people: z.array(personSchema),
+  /** Nobody can get the role `staff` until these members are updated. Missing if 2.2.0 has answered a forwarded read. */
+  members_without_staff: z.array(z.string()).optional(),
+});
+
+/** Resellers have more than an account, so nobody gets or loses that role here. */
+export const personRoleSchema = z.enum(['admin', 'staff', 'viewer'], 'The role must be admin, staff or viewer.');
+export type PersonRole = z.infer<typeof personRoleSchema>;
 
 /**
  * The password of the admin who makes the change. Otherwise a stolen session would be enough to make a new admin, who stays
@@ -31,7 +39,7 @@ const ownPassword = { own_password: loginBodySchema.shape.password };
 export const createPersonBodySchema = z
   .object({
     username: accountNameSchema,
-    role: z.enum(['admin', 'viewer']),
+    role: personRoleSchema,
     password: newPasswordSchema,
     ...ownPassword,
   })
@@ -39,5 +47,12 @@ export const createPersonBodySchema = z
 
 /** Each change ends all sessions of this person. Without a value, it does only this. */
 export const changePersonBodySchema = z
-  .object({ is_active: z.boolean().optional(), password: newPasswordSchema.optional(), ...ownPassword })
+  .object({
+    is_active: z.boolean().optional(),
+    password: newPasswordSchema.optional(),
+    role: personRoleSchema.optional(),
+    /** For a colleague who has lost the phone and the recovery codes. */
+    has_second_factor: z.literal(false, 'Only its owner can turn a second factor on.').optional(),
+    ...ownPassword,
+  })
   .strict();

@@ -15,6 +15,9 @@ export const takeRevocationsBodySchema = z
   .object({ revocations: z.array(revocationSchema).min(1).max(REVOCATIONS_PER_CALL) })
   .strict();
 
+/** `is_first`: nobody had used the code. */
+export const spendCodeReplySchema = z.object({ is_first: z.boolean() });
+
 /** A page must fit into a member's reply of 1 MB. */
 export const REVOCATIONS_PER_PAGE = 10_000;
 /** `after`: the `next` of the page before; null for the first page. */

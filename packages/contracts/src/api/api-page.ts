@@ -3,15 +3,14 @@
  * panel's security headers allow it.
  */
 import { z } from 'zod';
-import type { Endpoint } from './endpoint.ts';
+import type { UserRole } from '../roles.ts';
+import { isForPeople, type Access, type Endpoint, type PeoplesAccess } from './endpoint.ts';
 import { endpoints, type EndpointName } from './endpoints.ts';
+import { rolesFor } from './staff-endpoints.ts';
 
-const callers: Record<Endpoint['access'], string> = {
+const people: Record<UserRole, string> = { admin: 'admins', staff: 'staff', viewer: 'viewers', reseller: 'resellers' };
+const otherCallers: Record<Exclude<Access, PeoplesAccess>, string> = {
   everyone: 'everyone',
-  user: 'any signed-in user',
-  seller: 'admins and resellers',
-  viewer: 'admins and viewers',
-  admin: 'admins',
   server: 'other servers, signed',
   script: 'the generated script, by its token',
 };
@@ -22,17 +21,23 @@ pre{overflow:auto;border:1px solid #8884;border-radius:6px;padding:.75rem}p{marg
 
 /** Returns the page, with one section for each endpoint, in the table's order. */
 export function renderApiPage(names: readonly EndpointName[], version: string): string {
-  const sections = names.map((name) => renderRow(endpoints[name]));
+  const sections = names.map(renderRow);
   return `<!doctype html><html lang="en"><head><meta charset="utf-8"><title>ProxPanel API</title><style>${style}</style></head>
 <body><h1>ProxPanel API ${escape(version)}</h1>
 <p>For programs: <a href="/api/openapi.json">openapi.json</a>. Errors are <code>{ "error", "code" }</code> with the right status.</p>
 ${sections.join('\n')}</body></html>`;
 }
 
-function renderRow(row: Endpoint): string {
+function renderRow(name: EndpointName): string {
+  const row: Endpoint = endpoints[name];
+  const callers = isForPeople(row.access)
+    ? rolesFor(name)
+        .map((role) => people[role])
+        .join(', ')
+    : otherCallers[row.access];
   const place = row.runsOn === 'main' ? ' Runs on main; a secondary passes it on.' : '';
   return `<h2><code>${row.method} ${escape(row.path)}</code></h2>
-<p>${escape(row.summary)}. For ${callers[row.access]}.${place}</p>
+<p>${escape(row.summary)}. For ${callers}.${place}</p>
 ${renderSchema('Query', row.query, 'input')}${renderSchema('Body', row.body, 'input')}${renderSchema('Reply', row.reply, 'output')}${
     row.replyType === undefined ? '' : `<p>Reply: <code>${escape(row.replyType)}</code></p>`
   }`;

@@ -4,10 +4,10 @@ import type { UserRole } from '../roles.ts';
 
 /**
  * Which people may call an endpoint, by its `access`. A new endpoint with `admin` is closed to viewers, until its row says
- * otherwise.
+ * otherwise. Staff have a list of their own, in `staff-endpoints.ts`.
  */
 export const rolesByAccess = {
-  /** Every signed-in person: to read what all may see, and for the own account. */
+  /** To read what all may see, and for the own account. */
   user: ['admin', 'viewer', 'reseller'],
   /** To change subscribers. */
   seller: ['admin', 'reseller'],

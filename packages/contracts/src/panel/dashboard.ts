@@ -15,7 +15,7 @@ export const dashboardReplySchema = z.object({
     expiring_in_7_days: z.int(),
   }),
   sessions: z.object({ open: z.int(), started_today: z.int() }),
-  /** State of the server that replies. Only for admins. */
+  /** State of the server that replies. Only for admins and viewers. */
   server: z
     .object({
       cpu_percent: percentSchema.nullable(),

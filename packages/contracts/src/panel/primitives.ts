@@ -17,13 +17,15 @@ export function lineSchema(what: string, longest: number) {
     .refine((text) => !/[\p{Cc}\u2028\u2029]/u.test(text), `${what} must be one line without control characters.`);
 }
 
-/** The name of an admin, a viewer or a reseller. */
+/** The name of a new account. */
 export const accountNameSchema = z
   .string({ error: missing('The user name') })
   .overwrite(normalizeTyped)
   .min(1, 'The user name is empty.')
   .max(64, 'The user name may have at most 64 characters.')
-  .regex(/^[A-Za-z0-9._@-]+$/, 'The user name may hold only Latin letters, digits and . _ @ -');
+  .regex(/^[A-Za-z0-9._@-]+$/, 'The user name may hold only Latin letters, digits and . _ @ -')
+  // A browser would remove it from the path of the account's own routes.
+  .refine((name) => name !== '.' && name !== '..', 'The user name may not be . or ..');
 
 /** A password that somebody chooses for an account of the panel. */
 export const newPasswordSchema = z

@@ -37,7 +37,11 @@ type MemoryStore = ReturnType<typeof memoryStore>;
 /** A server: its databases and its file outlive its process. */
 function serverWith(database: MemoryStore = memoryStore(), cache: MemoryStore = memoryStore()) {
   const clock = { ms: NOW };
-  const state = { isMain: true, main: null as null | ((revoked: readonly RevokedSession[]) => Promise<void>) };
+  const state = {
+    isMain: true,
+    main: null as null | ((revoked: readonly RevokedSession[]) => Promise<void>),
+    spendOnMain: (_code: RevokedSession): Promise<boolean> => Promise.reject(away),
+  };
   let onDisk: readonly KeptRevocation[] = [];
   const warnings: string[] = [];
   const log = pino({ level: 'warn' }, { write: (line: string) => void warnings.push(line) });
@@ -56,6 +60,7 @@ function serverWith(database: MemoryStore = memoryStore(), cache: MemoryStore = 
       file,
       mayStore: () => state.isMain,
       tellMain: async (revoked) => state.main?.(revoked),
+      spendOnMain: (code) => state.spendOnMain(code),
       nowMs: () => clock.ms,
       log,
     });
@@ -251,6 +256,32 @@ test('of two uses at the same time, one is accepted', async () => {
   const { revocations } = serverWith().start();
   const both = await Promise.all([revocations.spend('code', END), revocations.spend('code', END)]);
   expect(both.toSorted()).toEqual([false, true]);
+});
+
+test('main decides about a code that it and two secondaries get at the same time', async () => {
+  const main = serverWith().start().revocations;
+  const secondaries = [serverWith(), serverWith()].map(({ state, start }) => {
+    Object.assign(state, { isMain: false, spendOnMain: (code: RevokedSession) => main.spendForMember(code) });
+    return start().revocations;
+  });
+  const spend = async (code: string, servers: typeof secondaries) =>
+    (await Promise.all(servers.map((each) => each.spend(code, END)))).filter(Boolean).length;
+  expect(await spend('first', [main, ...secondaries])).toBe(1);
+  expect(await spend('second', [...secondaries, ...secondaries])).toBe(1);
+  expect(await spend('second', [main])).toBe(0);
+});
+
+test('a synchronization does not use up a code about which main is being asked', async () => {
+  const main = serverWith().start().revocations;
+  const { state, start } = serverWith();
+  const secondary = start().revocations;
+  state.isMain = false;
+  state.main = (revoked) => main.take(revoked);
+  state.spendOnMain = async (code) => {
+    await secondary.synchronize(true);
+    return main.spendForMember(code);
+  };
+  expect(await secondary.spend('code', END)).toBe(true);
 });
 
 test('a hanging disk does not keep a server from learning of revocations', async () => {

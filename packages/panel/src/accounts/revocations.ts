@@ -30,11 +30,14 @@ export interface Revocations extends WithFailure {
   revoke(session: Pick<SessionUser, 'jti' | 'sessionEndsAtMs'>): Promise<void>;
   /**
    * Uses up something that is valid only once, such as a code of an app. Returns false if it was used before, on any server.
-   * It is stored like a revoked session.
+   * It is stored like a revoked session. Main decides, so that two servers cannot both accept it. If main does not answer, this server
+   * goes by what it knows, because an admin must be able to sign in while main is lost.
    *
    * @param id a UUID that is calculated from the thing.
    */
   spend(id: string, endsAtMs: number): Promise<boolean>;
+  /** Only on main: its part of a secondary's `spend`. */
+  spendForMember(code: RevokedSession): Promise<boolean>;
   /** Returns true if `spend` has used this up. Knows other servers' uses about a second later. */
   isSpent(id: string): boolean;
   /**
@@ -76,6 +79,8 @@ export interface RevocationDeps {
    * fault from main, or with the fault of the connection.
    */
   readonly tellMain: (revoked: readonly RevokedSession[]) => Promise<void>;
+  /** Returns false if main knows this as used, and true when no other server is main. Rejects like `tellMain`, within 2 s. */
+  readonly spendOnMain: (code: RevokedSession) => Promise<boolean>;
   readonly nowMs: () => number;
   readonly log: Pick<Logger, 'warn' | 'info'>;
 }
@@ -141,13 +146,7 @@ export function createRevocations(deps: RevocationDeps): Revocations {
     revoke,
     failure: attempt.failure,
     refresh: async () => void (await exchange(readDatabase())),
-    async spend(id, endsAtMs) {
-      // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.
-      learn(list, await readDatabase());
-      if (list.has(id)) return false;
-      await revoke({ jti: id, sessionEndsAtMs: endsAtMs });
-      return true;
-    },
+    ...createSpending(deps, { attempt, revoke, own, readDatabase }),
     isSpent: (id) => list.has(id),
     learnFromMain: (sent) => void learnFromMember(deps, sent),
     async readPage(after) {
@@ -172,6 +171,45 @@ export function createRevocations(deps: RevocationDeps): Revocations {
       await own.save();
       return list.living().length;
     },
+  };
+}
+
+interface SpendingParts extends Pick<Revocations, 'revoke'> {
+  readonly attempt: Attempt;
+  readonly own: OwnCopy;
+  readonly readDatabase: () => Promise<RevokedSession[] | null>;
+}
+
+function createSpending(
+  deps: RevocationDeps,
+  { attempt, revoke, own, readDatabase }: SpendingParts,
+): Pick<Revocations, 'spend' | 'spendForMember'> {
+  const { list } = deps;
+  /** These are not in the list yet, because `synchronize` could send them to main before the question arrives. */
+  const askingMain = new Set<string>();
+
+  async function spendHere({ jti, endsAtMs }: RevokedSession): Promise<boolean> {
+    if (list.has(jti)) return false;
+    await revoke({ jti, sessionEndsAtMs: endsAtMs });
+    return true;
+  }
+
+  return {
+    async spend(jti, endsAtMs) {
+      // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.
+      learn(list, await readDatabase());
+      if (list.has(jti) || askingMain.has(jti)) return false;
+      if (deps.mayStore()) return spendHere({ jti, endsAtMs });
+      askingMain.add(jti);
+      const isFirst = await attempt('main', () => deps.spendOnMain({ jti, endsAtMs }));
+      list.add(jti, endsAtMs);
+      askingMain.delete(jti);
+      // If main has not answered, `synchronize` sends it later.
+      await own.save();
+      return isFirst ?? true;
+    },
+    spendForMember: ({ jti, endsAtMs }) =>
+      spendHere({ jti, endsAtMs: Math.min(endsAtMs, deps.nowMs() + LONGEST_REVOCATION_MS) }),
   };
 }
 

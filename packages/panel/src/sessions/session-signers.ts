@@ -3,7 +3,8 @@
  * each time. So the removal of a server takes effect at once.
  */
 import type { KeyObject } from 'node:crypto';
-import { isForPeople, rolesByAccess, type Endpoint } from '@proxpanel/contracts/api/endpoint';
+import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
+import { rolesFor } from '@proxpanel/contracts/api/staff-endpoints';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
@@ -67,14 +68,13 @@ const CALLABLE_AFTER_JOIN = /^\/api\/(cluster\/|auth\/(me|logout)$)/;
 /** Returns why this user may not call this endpoint; null when the call is allowed. */
 export function refusalOf(
   { role, scope }: { readonly role: UserRole; readonly scope: Scope },
-  { access, path }: Endpoint,
+  name: EndpointName,
 ): Fault | null {
-  const roles: readonly UserRole[] = isForPeople(access) ? rolesByAccess[access] : [];
-  if (!roles.includes(role)) {
+  if (!rolesFor(name).includes(role)) {
     const why = role === 'viewer' ? 'A viewer may not do this. Ask an admin.' : 'Only an admin may do this.';
     return new Fault('ADMIN_ONLY', why);
   }
-  if (scope !== 'cluster' || CALLABLE_AFTER_JOIN.test(path)) return null;
+  if (scope !== 'cluster' || CALLABLE_AFTER_JOIN.test(endpoints[name].path)) return null;
   const sentence = "This session began before the join: sign in again with one of main's accounts.";
   return new Fault('ADMIN_ONLY', sentence, { reasons: [{ code: 'session_before_join', sentence }] });
 }

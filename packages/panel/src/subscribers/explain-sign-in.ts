@@ -1,5 +1,6 @@
 /** Says what RADIUS would answer to a subscriber now (docs/panel.md#why-a-subscriber-cannot-connect). */
 import type { User } from '@proxpanel/contracts/accounts/auth';
+import { hasRight } from '@proxpanel/contracts/accounts/rights';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { SignInOutlook } from '@proxpanel/contracts/panel/sign-in-outlook';
 import { ownerOf } from '../ownership.ts';
@@ -19,7 +20,7 @@ export async function explainSignIn(
   if (facts.is_expired) refusals.push('expired');
   if (sealed === null) refusals.push('no_password');
   else if (!canOpen(deps.seal, sealed)) refusals.push('unreadable_password');
-  const hidesRule = user.role === 'reseller' && speed?.rule_name != null;
+  const hidesRule = !hasRight(user, 'seeBandwidthRules') && speed?.rule_name != null;
   return {
     refusals,
     speed: hidesRule ? { ...speed, rule_name: null, download_kbps: null, upload_kbps: null } : speed,

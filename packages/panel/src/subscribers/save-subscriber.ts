@@ -1,5 +1,6 @@
 /** Adds and changes subscribers. */
 import type { User } from '@proxpanel/contracts/accounts/auth';
+import { hasRight } from '@proxpanel/contracts/accounts/rights';
 import type { ChangeSubscriberBody, CreateSubscriberBody, Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { Fault } from '@proxpanel/contracts/fault';
 import { ownerOf, requireMayChooseReseller } from '../ownership.ts';
@@ -50,7 +51,7 @@ export async function changeSubscriber(
 }
 
 /**
- * Returns the columns for what a person sent. Faults: ADMIN_ONLY when a reseller sets `reseller_id` or `fixed_ip`,
+ * Returns the columns for what a person sent. Faults: ADMIN_ONLY when anybody but an admin sets `reseller_id` or `fixed_ip`,
  * NOT_AVAILABLE for a password when there is no key to encrypt it.
  */
 async function toStoredValues(
@@ -59,8 +60,7 @@ async function toStoredValues(
   { password, ...body }: Omit<ChangeSubscriberBody, 'row_version'>,
 ): Promise<SubscriberValues> {
   if (body.reseller_id !== undefined) requireMayChooseReseller(user);
-  // The address could be that of a gateway, or of another reseller's customer.
-  if (user.role === 'reseller' && body.fixed_ip !== undefined) {
+  if (!hasRight(user, 'setFixedIp') && body.fixed_ip !== undefined) {
     throw new Fault('ADMIN_ONLY', 'Only an admin sets a fixed IP address.', { field: 'fixed_ip' });
   }
   const expiry = body.expires_at == null ? {} : { expires_at: await resolveTime(calendar, body.expires_at) };

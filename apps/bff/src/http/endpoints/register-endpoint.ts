@@ -214,7 +214,7 @@ async function admitPersonOrProgram(
   deps: RegistrarDeps,
 ): Promise<Pick<Admitted, 'user' | 'sessionToken'>> {
   const token = bearerToken(request);
-  if (token?.startsWith(TOKEN_PREFIX) !== true) return admitPerson(endpoints[name], request, deps.sessions);
+  if (token?.startsWith(TOKEN_PREFIX) !== true) return admitPerson(name, request, deps.sessions);
   const user = await deps.apiTokens.admit(token, name);
   markAuthenticated(request.socket);
   // A forwarded call carries the API token itself, so main checks its scope again.
@@ -222,7 +222,7 @@ async function admitPersonOrProgram(
 }
 
 async function admitPerson(
-  endpoint: Endpoint,
+  name: EndpointName,
   request: Request,
   sessions: RegistrarDeps['sessions'],
 ): Promise<Pick<Admitted, 'user' | 'sessionToken'>> {
@@ -232,8 +232,8 @@ async function admitPerson(
   // A page of another site can send a request to this panel, and the browser adds the panel's cookie. So check which site
   // the request comes from. A request with the header Authorization needs no check, because another site's page cannot set
   // that header.
-  if (presented.by === 'cookie' && endpoint.method !== 'GET') refuseCrossSite(request);
-  const refusal = refusalOf(user, endpoint);
+  if (presented.by === 'cookie' && endpoints[name].method !== 'GET') refuseCrossSite(request);
+  const refusal = refusalOf(user, name);
   if (refusal !== null) throw refusal;
   markAuthenticated(request.socket);
   return { user, sessionToken: await sessions.tokenForMain(user, presented.token) };

@@ -1,5 +1,5 @@
 /** Sessions among the members of a cluster: whose word counts, and from when to when (docs/safety.md#leavers). */
-import { endpoints } from '@proxpanel/contracts/api/endpoints';
+import type { EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { LOCAL_ADMIN_MS, SESSION_LIFETIME_MS } from '@proxpanel/contracts/accounts/session-lifetimes';
 import { SignJWT } from 'jose';
 import { expect, test } from 'vitest';
@@ -30,8 +30,7 @@ function member(nodeId: NodeId) {
 }
 
 test('a session from before the join reaches no account: main may have another person of this name', () => {
-  const mayCall = (name: keyof typeof endpoints) =>
-    refusalOf({ role: 'admin', scope: 'cluster' }, endpoints[name]) === null;
+  const mayCall = (name: EndpointName) => refusalOf({ role: 'admin', scope: 'cluster' }, name) === null;
   expect([mayCall('clusterStatus'), mayCall('me'), mayCall('logout')]).toEqual([true, true, true]);
   expect([mayCall('endOtherSessions'), mayCall('changePassword'), mayCall('listSubscribers')]).toEqual([
     false,
@@ -236,7 +235,7 @@ test('a session of an older version, whose servers all shared one key, is over',
 });
 
 test('the refusal of a session from before the join has a reason that the page can act on', () => {
-  expect(refusalOf({ role: 'admin', scope: 'cluster' }, endpoints.dashboard)).toMatchObject({
+  expect(refusalOf({ role: 'admin', scope: 'cluster' }, 'dashboard')).toMatchObject({
     code: 'ADMIN_ONLY',
     details: { reasons: [{ code: 'session_before_join' }] },
   });

@@ -18,6 +18,7 @@ import { memorySubscribers } from '@proxpanel/panel/testing/memory-subscribers';
 import type {
   AccountStore,
   BusinessCalendar,
+  RadiusSettingsStore,
   ResellerStore,
   ServiceStore,
   StoredUser,
@@ -54,6 +55,7 @@ const hashes = {
   admin: hashPassword(PASSWORDS.admin),
   reseller: hashPassword(PASSWORDS.reseller),
   viewer: Promise.resolve(''),
+  staff: Promise.resolve(''),
 };
 
 /** What a test may change while the server runs. */
@@ -140,6 +142,7 @@ function startingState(): TestState {
       admin: { role: 'admin', isActive: true },
       reseller: { role: 'reseller', isActive: true },
       viewer: { role: 'viewer', isActive: true },
+      staff: { role: 'staff', isActive: true },
     },
     accountsFromMainSince: null,
     forwarded: [],
@@ -156,6 +159,7 @@ function memoryRevocations(state: TestState, log: Logger) {
     list,
     database: revocationStore(revoked),
     tellMain: async () => undefined,
+    spendOnMain: async () => true,
     mayStore: () => state.writes.allowed,
     nowMs: () => state.nowMs,
     log,
@@ -243,6 +247,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     subscribers: memorySubscribers(() => state.databaseFault),
     services: nothing<ServiceStore>(),
     calendar: nothing<BusinessCalendar>(),
+    radiusSettings: nothing<RadiusSettingsStore>(),
     resellers: nothing<ResellerStore>({ idOf: async () => 7 }),
     seal,
     nowMs: () => state.nowMs,
@@ -320,7 +325,7 @@ function collectInto(lines: string[]): Writable {
 function userStore(state: TestState): UserStore & AccountStore {
   async function list(): Promise<StoredUser[]> {
     if (state.databaseFault !== null) throw state.databaseFault;
-    const filled = (['admin', 'reseller', 'viewer'] as const).map(async (username) => {
+    const filled = (['admin', 'reseller', 'staff', 'viewer'] as const).map(async (username) => {
       const defaults = {
         username,
         createdAtMs: 0,
@@ -341,7 +346,7 @@ function userStore(state: TestState): UserStore & AccountStore {
       const user = await findByName(username);
       if (user === null) throw new Fault('NOT_FOUND', 'There is no such user.');
       const sessionsFromMs = (Math.floor(Math.max(state.nowMs, user.sessionsFromMs) / 1000) + 1) * 1000;
-      const changed = { ...user, ...change, sessionsFromMs };
+      const changed = { ...user, ...change, role: change.role ?? user.role, sessionsFromMs };
       state.users[username as keyof typeof PASSWORDS] = changed;
       return changed;
     },

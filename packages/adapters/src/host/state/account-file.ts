@@ -21,7 +21,8 @@ export async function openAccountFile(parts: {
   readonly stateDir: string;
   readonly log: LogPort;
 }): Promise<ListFile<Account>> {
-  const file = await openListFile({ ...parts, name: 'accounts', entry: entrySchema });
+  const apart = { name: 'staff', has: ({ role }: Entry) => role === 'staff' };
+  const file = await openListFile({ ...parts, name: 'accounts', entry: entrySchema, apart });
   return { found: file.found.map(accountOf), save: (accounts) => file.save(accounts.map(entryOf)) };
 }
 

@@ -25,6 +25,8 @@ interface ListFileParts<Entry> {
   /** The file is STATE_DIR/<name>.json, and the list in it has the same name. */
   readonly name: string;
   readonly entry: z.ZodType<Entry>;
+  /** Entries that go into a second list of the file, because a panel that cannot read them would drop the whole first one. */
+  readonly apart?: { readonly name: string; readonly has: (entry: Entry) => boolean };
 }
 
 /**
@@ -42,15 +44,21 @@ export async function openListFile<Entry>(parts: ListFileParts<Entry>): Promise<
   const inOrder = pLimit(1);
   return {
     found: await read(path, parts),
-    save: (entries) => inOrder(() => write(path, JSON.stringify({ format: FORMAT, [name]: entries }))),
+    save: (entries) => inOrder(() => write(path, JSON.stringify({ format: FORMAT, ...listsOf(entries, parts) }))),
   };
 }
 
-async function read<Entry>(path: string, { name, entry, log }: ListFileParts<Entry>): Promise<Entry[]> {
+function listsOf<Entry>(entries: readonly Entry[], { name, apart }: ListFileParts<Entry>): object {
+  return { [name]: [], ...Object.groupBy(entries, (entry) => (apart?.has(entry) === true ? apart.name : name)) };
+}
+
+async function read<Entry>(path: string, { name, entry, apart, log }: ListFileParts<Entry>): Promise<Entry[]> {
   try {
     const content: unknown = JSON.parse(await readFile(path, 'utf8'));
     refuseNewerFormat(path, content, FORMAT);
-    return z.array(entry).parse(z.looseObject({ format: z.literal(FORMAT) }).parse(content)[name]);
+    const lists = z.looseObject({ format: z.literal(FORMAT) }).parse(content);
+    const second = apart === undefined ? [] : (lists[apart.name] ?? []);
+    return [lists[name], second].flatMap((list) => z.array(entry).parse(list));
   } catch (error) {
     if (error instanceof NewerFormatFault) throw error;
     if (!isFileError(error, 'ENOENT')) {

@@ -17,7 +17,7 @@ type TableOf<Row> = { [Name in keyof Row]: Name extends FilledIn ? Generated<Row
 interface UsersTable {
   id: Generated<number>;
   username: string;
-  role: UserRole;
+  role: Exclude<UserRole, 'staff'>;
   password_hash: string;
   display_name: Generated<string>;
   is_active: Generated<boolean>;
@@ -25,6 +25,8 @@ interface UsersTable {
   row_version: Generated<number>;
   /** Sessions of this user that began earlier are refused. */
   sessions_valid_from: Generated<string | null>;
+  /** Staff are stored as disabled viewers with this state. null: not staff. */
+  staff_state: Generated<'active' | 'disabled' | null>;
   /** JSON: `StoredSecondFactor` of the panel. */
   second_factor: ColumnType<unknown, string | null | undefined, string | null>;
 }

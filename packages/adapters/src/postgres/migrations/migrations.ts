@@ -35,6 +35,7 @@ import { RETENTION } from './retention.ts';
 import { AUDIT_INDEXES, INVOICE_INDEXES, NOTE_INDEX } from './search-indexes.ts';
 import { SESSION_SUBSCRIBERS } from './session-subscribers.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
+import { STAFF_ROLE } from './staff-role.ts';
 
 /** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
 const MIGRATION_TIMEOUT_MS = 300_000;
@@ -492,5 +493,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0037_journal_passwords': {
     up: (db) => runStatements(db, ...JOURNAL_PASSWORDS),
+  },
+  '0038_staff_role': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...STAFF_ROLE),
   },
 };

@@ -5,7 +5,8 @@ import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import type { StoredSecondFactor } from '@proxpanel/panel/ports';
 import { idOfCredentials, idOfUsedCode, type Credentials } from '@proxpanel/panel/revocation-ids';
 import type { Changing } from './audit.ts';
-import { endSessions, hasRevoked, isRevoked, revokeCredentials } from './end-sessions.ts';
+import { endSessions, hasRevoked, revokeCredentials } from './end-sessions.ts';
+import { lockAdmins } from './last-admin.ts';
 
 const ROWS_AT_ONCE = 5_000;
 const CREDENTIALS = ['username', 'created_at', 'sessions_valid_from'] as const;
@@ -21,16 +22,7 @@ function credentialsOf(row: Partial<Pick<RowValues, (typeof CREDENTIALS)[number]
 
 export function accountsIn(db: Changing, now: () => number): StaffAccounts {
   return {
-    async lockAdmins() {
-      const admins = db.selectFrom('users').where('role', '=', 'admin').where('is_active', '=', true).orderBy('id');
-      const ids: string[] = [];
-      for (const admin of await admins.selectAll().forUpdate().execute()) {
-        // An account that came without its password has a placeholder.
-        const hasPassword = admin.password_hash.startsWith('$');
-        if (hasPassword && !(await isRevoked(db, credentialsOf(admin)))) ids.push(String(admin.id));
-      }
-      return ids;
-    },
+    lockAdmins: async () => (await lockAdmins(db)).map(String),
     async isOutdated(version, revocations) {
       const id = idOfCredentials(credentialsOf(version));
       return revocations.some(({ jti }) => jti === id) || hasRevoked(db, id);

@@ -72,11 +72,22 @@ function alternativesOf({ actor, entity }: AuditFilters): Condition[] {
   return [allOf(own), allOf(lost)];
 }
 
-export function listAudit(panel: DatabasePool, query: ListAuditQuery): Promise<ReplyOf<'listAudit'>> {
+/** Also matches their rows of an old main. */
+function ofKinds(entities: readonly string[]): Condition {
+  const tables = entities.flatMap((entity) => tableOfEntity(entity) ?? []);
+  return sql`(entity = ANY (${entities}::text[]) OR entity = ${LOST_ROW} AND split_part(entity_id, ' ', 1) = ANY (${tables}::text[]))`;
+}
+
+export function listAudit(
+  panel: DatabasePool,
+  query: ListAuditQuery,
+  entities?: readonly string[],
+): Promise<ReplyOf<'listAudit'>> {
   return panel.guard(async () => {
     const days = await withinDays(panel, 'at', query);
     const { conditions, subscriberIds } = await namedRecords(panel, query);
     const shared = [...days, ...conditions];
+    const allowed = entities === undefined ? [] : [ofKinds(entities)];
     const readsJournal = subscriberIds.length > 0 && (await hasJournal(panel));
     const alternatives = alternativesOf(query);
     const isFiltered = shared.length > 0 || alternatives.length > 1;
@@ -84,13 +95,13 @@ export function listAudit(panel: DatabasePool, query: ListAuditQuery): Promise<R
     const { rows, next } = await readNewestFirst(list, query, async ({ after, orderBy, limit }) => {
       const newest = sql`ORDER BY ${orderBy} LIMIT ${limit}`;
       const parts = alternatives.map(
-        (each) => sql`(SELECT * FROM audit_log WHERE ${allOf([...shared, each, after])} ${newest})`,
+        (each) => sql`(SELECT * FROM audit_log WHERE ${allOf([...shared, ...allowed, each, after])} ${newest})`,
       );
       const found = sql<AuditEntry>`SELECT * FROM (${sql.join(parts, sql` UNION ALL `)}) AS entries ${newest}`;
       const { rows: entries } = await found.execute(panel.db);
       if (!readsJournal) return entries;
       const journalled = await sql<AuditEntry>`
-        SELECT * FROM ${massChangesOf(subscriberIds)} AS entries WHERE ${allOf([...days, anyOf(alternatives), after])} ${newest}`.execute(
+        SELECT * FROM ${massChangesOf(subscriberIds)} AS entries WHERE ${allOf([...days, ...allowed, anyOf(alternatives), after])} ${newest}`.execute(
         panel.db,
       );
       const all = [...entries, ...journalled.rows.map(asAuditEntry)];
@@ -107,7 +118,7 @@ const ACTORS_SQL = `
     UNION ALL
     SELECT (SELECT min(${AUDIT_ACTOR}) FROM audit_log WHERE ${AUDIT_ACTOR} > name) FROM actors WHERE name IS NOT NULL)
   SELECT name FROM actors WHERE name IS NOT NULL
-  UNION SELECT username FROM users WHERE role <> 'viewer' ORDER BY name`;
+  UNION SELECT username FROM users WHERE role <> 'viewer' OR to_jsonb(users) ->> 'staff_state' IS NOT NULL ORDER BY name`;
 
 /** Also has the accounts without an entry of their own, who may have changed rows on an old main. */
 export async function listAuditActors(panel: DatabasePool): Promise<string[]> {

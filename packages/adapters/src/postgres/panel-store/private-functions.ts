@@ -24,6 +24,7 @@ const PRIVATE_FUNCTIONS = [
   'panel_queue_subscriber()',
   'panel_receive_record()',
   'panel_recount_sessions()',
+  'panel_switch_staff()',
   'panel_write_nas()',
   'panel_write_radcheck()',
   'panel_write_radgroupreply()',

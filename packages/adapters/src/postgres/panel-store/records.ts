@@ -15,7 +15,7 @@ type Db = DatabasePool['db'];
 export function createRecordStore(panel: DatabasePool): RecordStore {
   const { db } = panel;
   return {
-    listAudit: (query) => listAudit(panel, query),
+    listAudit: (query, entities) => listAudit(panel, query, entities),
     listAuditActors: () => listAuditActors(panel),
     listTransactions: (query) =>
       panel.guard(() =>

@@ -1,6 +1,7 @@
 import { afterAll, assert, beforeAll, expect, test } from 'vitest';
 import { resellerSchema } from '@proxpanel/contracts/panel/resellers';
 import { changeReseller, createReseller } from '@proxpanel/panel/accounts/resellers';
+import { createUser } from '@proxpanel/panel/accounts/create-user';
 import { passwordMatches } from '@proxpanel/panel/accounts/password';
 import type { ResellerStore } from '@proxpanel/panel/ports';
 import { idOfCredentials, type Credentials } from '@proxpanel/panel/revocation-ids';
@@ -52,11 +53,11 @@ test('a reseller can sign in until he is switched off, and his password is hashe
 test('a new password, a disabled account and a sign-out end the sessions of before, and an admin always remains', async () => {
   const users = createUserStore(database.panel);
   const second = () => Math.floor(Date.now() / 1000) * 1000;
-  await users.insert({ username: 'eve', role: 'admin', passwordHash: 'x' });
+  await users.insert({ username: 'eve', role: 'admin', passwordHash: '$x' });
   await database.newAudit();
   const beforeMs = second();
-  const changed = await users.change('eve', { passwordHash: 'y' }, 'eve');
-  expect(changed).toMatchObject({ passwordHash: 'y', isActive: true });
+  const changed = await users.change('eve', { passwordHash: '$y' }, 'eve');
+  expect(changed).toMatchObject({ passwordHash: '$y', isActive: true });
   expect(changed.sessionsFromMs).toBeGreaterThan(beforeMs);
   expect(changed.sessionsFromMs).toBeLessThanOrEqual(second() + 2_000);
   const { createdAtMs, sessionsFromMs } = changed;
@@ -67,10 +68,10 @@ test('a new password, a disabled account and a sign-out end the sessions of befo
     { actor: 'eve', action: 'change', entity: 'user', changes: { password: 'changed', sessions: 'ended' } },
   ]);
 
-  await users.insert({ username: 'eva', role: 'admin', passwordHash: 'x' });
+  await users.insert({ username: 'eva', role: 'admin', passwordHash: '$x' });
   const both = await Promise.allSettled([
     users.change('eva', { isActive: false }, 'eve'),
-    users.change('eve', { isActive: false }, 'eva'),
+    users.change('eve', { role: 'staff' }, 'eva'),
   ]);
   expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
   const admins = (await users.list()).filter(({ role, isActive }) => role === 'admin' && isActive);
@@ -142,6 +143,62 @@ test('a change for credentials that were just replaced is refused, and revokes n
   const late = users.change('ziad', { ifSessionsFromMs: user.sessionsFromMs }, 'ziad');
   await expect(late).rejects.toMatchObject({ code: 'NOT_SIGNED_IN' });
   expect([await users.findByName('ziad'), await isRevoked(changed)]).toEqual([changed, false]);
+});
+
+test('the last admin who can sign in keeps the role, also beside admins who cannot', async () => {
+  const { users, user } = await newViewer('outdated');
+  await users.insert({ username: 'placeholder', role: 'admin', passwordHash: 'none' });
+  await revoke(await users.change(user.username, { role: 'admin', passwordHash: '$x' }, 'ann'));
+  const last = (await users.accounts()).find(({ username, role }) => role === 'admin' && username.startsWith('ev'));
+  for (const change of [{ role: 'viewer' }, { role: 'staff' }, { isActive: false }] as const)
+    await expect(users.change(last?.username ?? '', change, 'ann')).rejects.toMatchObject({ code: 'IN_USE' });
+  expect(await users.change('outdated', { role: 'viewer' }, 'ann')).toMatchObject({ role: 'viewer' });
+  await expect(users.change('rob', { role: 'admin' }, 'ann')).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+});
+
+test('staff are stored as disabled viewers, and `is_active` by SQL switches them', async () => {
+  const users = createUserStore(database.panel);
+  const state = async () => [
+    ...(await database.server.query("SELECT role, is_active FROM users WHERE username = 'sami'")),
+    (await users.accounts()).find(({ username }) => username === 'sami')?.role,
+  ];
+  const stored = { role: 'viewer', is_active: false };
+  await users.insert({ username: 'sami', role: 'staff', passwordHash: '$x' });
+  for (const change of [{}, { passwordHash: '$y' }, { role: 'staff', isActive: true }] as const) {
+    await users.change('sami', change, 'ann');
+    expect(await state()).toEqual([stored, 'staff']);
+  }
+  for (const isActive of [false, true]) {
+    await database.server.query("UPDATE users SET is_active = $1 WHERE username = 'sami'", [isActive]);
+    expect(await state()).toEqual([stored, isActive ? 'staff' : undefined]);
+  }
+  await database.newAudit();
+  await users.change('sami', { isActive: false }, 'ann');
+  await users.change('sami', { role: 'viewer' }, 'ann');
+  expect(await state()).toEqual([stored, undefined]);
+  await users.change('sami', { role: 'staff', isActive: true }, 'ann');
+  await users.change('sami', { role: 'viewer' }, 'ann');
+  expect(await state()).toEqual([{ role: 'viewer', is_active: true }, 'viewer']);
+  expect((await database.newAudit()).slice(0, 2).map(({ changes }) => changes)).toEqual([
+    { is_active: [true, false], sessions: 'ended' },
+    { role: ['staff', 'viewer'], sessions: 'ended' },
+  ]);
+});
+
+test('refuses a new name that differs only in case, but stored ones still sign in and save', async () => {
+  const users = createUserStore(database.panel);
+  const add = (username: string) => users.insert({ username, role: 'viewer', passwordHash: '$x' });
+  const both = await Promise.allSettled([add('rana'), add('RANA')]);
+  expect(both.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
+  await expect(newReseller('Rana')).rejects.toMatchObject({ code: 'DUPLICATE', details: { field: 'username' } });
+  await database.server.query(
+    "INSERT INTO users (username, role, password_hash) VALUES ('rAna', 'viewer', ''), ('..', 'viewer', '')",
+  );
+  for (const username of ['rAna', '..']) {
+    expect(await users.findByName(username, { ignoreCase: true })).toMatchObject({ username });
+    expect(await users.change(username, { isActive: false }, 'ann')).toMatchObject({ username, isActive: false });
+  }
+  await expect(createUser({ users }, { username: '.', role: 'viewer', password: null })).rejects.toThrow('may not be');
 });
 
 test('his subscribers are counted and his money is summed up', async () => {

@@ -1,7 +1,8 @@
-/** The panel's accounts: admins, viewers and resellers. */
-import { sql, type Insertable } from 'kysely';
+/** The panel's accounts: admins, staff, viewers and resellers. */
+import { sql, type Insertable, type RawBuilder, type SqlBool } from 'kysely';
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import type {
   Account,
   AccountChange,
@@ -21,6 +22,8 @@ import {
   type Changing,
 } from './audit.ts';
 import { endSessions, sessionsFromAfter } from './end-sessions.ts';
+import { lockAdmins } from './last-admin.ts';
+import { roleColumnsOf, standingOf, type RoleColumns } from './stored-role.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
 
@@ -38,13 +41,7 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
   return {
     findByName: (username, options) =>
       panel.guard(async () => {
-        const rows = await storedUsers(db)
-          .where(
-            sql`lower(username COLLATE "C")`,
-            '=',
-            username.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase()),
-          )
-          .execute();
+        const rows = await storedUsers(db).where(namedInAnyCase(username)).execute();
         const isUnambiguous = options?.ignoreCase === true && rows.length === 1;
         const row = rows.find((found) => isUnambiguous || found.username === username);
         return row === undefined ? null : userOf(row);
@@ -53,7 +50,7 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
     insert: ({ username, role, passwordHash }, actor = THIS_SERVER) =>
       withAuditRow(panel, async (change, audit) => {
         const row = { username, role, password_hash: passwordHash };
-        const { id } = await insertUser(panel, change, row);
+        const { id } = await insertUser(panel, change, { ...row, ...roleColumnsOf({ role, isActive: true }) });
         await audit({
           actor,
           action: 'create',
@@ -70,10 +67,14 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
       }),
     accounts: () =>
       panel.guard(async () => {
-        const rows = await storedUsers(db).where('is_active', '=', true).orderBy('username').execute();
-        return rows.map(accountOf);
+        const rows = await storedUsers(db).orderBy('username').execute();
+        return rows.filter((row) => standingOf(row).isActive).map(accountOf);
       }),
   };
+}
+
+function namedInAnyCase(username: string): RawBuilder<SqlBool> {
+  return sql`lower(username COLLATE "C") = ${username.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase())}`;
 }
 
 /** A secondary may be newer than main's tables, which lack some of these columns then. So JSON looks for them. */
@@ -84,69 +85,86 @@ function storedUsers(db: Db) {
       'username',
       'role',
       'password_hash as passwordHash',
-      'is_active as isActive',
+      'is_active',
+      sql<RoleColumns['staff_state']>`to_jsonb(users) ->> 'staff_state'`.as('staff_state'),
       'created_at',
       sql<string | null>`(to_jsonb(users) ->> 'sessions_valid_from')::timestamptz`.as('sessions_valid_from'),
       sql<StoredSecondFactor | null>`nullif(to_jsonb(users) -> 'second_factor', 'null')`.as('secondFactor'),
     ]);
 }
 
-interface AccountRow extends Pick<Account, 'username' | 'role'> {
+interface AccountRow extends RoleColumns {
+  readonly username: string;
   readonly created_at: string;
   readonly sessions_valid_from: string | null;
 }
 
-function accountOf({ username, role, created_at: createdAt, sessions_valid_from: from }: AccountRow): Account {
+function accountOf(row: AccountRow): Account {
+  const { username, created_at: createdAt, sessions_valid_from: from } = row;
+  const { role } = standingOf(row);
   return { username, role, createdAtMs: Date.parse(createdAt), sessionsFromMs: from === null ? 0 : Date.parse(from) };
 }
 
-function userOf(row: AccountRow & Omit<StoredUser, keyof Account>): StoredUser {
-  const { passwordHash, isActive, secondFactor } = row;
-  return { ...accountOf(row), passwordHash, isActive, secondFactor };
+function userOf(row: AccountRow & Pick<StoredUser, 'passwordHash' | 'secondFactor'>): StoredUser {
+  const { passwordHash, secondFactor } = row;
+  return { ...accountOf(row), ...standingOf(row), passwordHash, secondFactor };
 }
 
 /** Implements `AccountStore.change`. */
 async function changeUser(
   panel: DatabasePool,
   username: string,
-  { passwordHash, isActive, secondFactor, ifSessionsFromMs }: AccountChange,
+  { role, passwordHash, isActive, secondFactor, ifSessionsFromMs }: AccountChange,
   actor: string,
 ): Promise<StoredUser> {
   return withAuditRow(panel, async (change, audit) => {
-    // Locks all admins in the same order. So two admins who switch each other off at the same time cannot both succeed.
-    const admins = await change
-      .selectFrom('users')
-      .select('username')
-      .where('role', '=', 'admin')
-      .where('is_active', '=', true)
-      .orderBy('id')
-      .forUpdate()
-      .execute();
-    if (isActive === false && admins.length === 1 && admins[0]?.username === username) {
-      throw new Fault('IN_USE', `"${username}" is the only admin who can sign in. Add another admin first.`);
-    }
+    const admins = await lockAdmins(change);
     const users = change.selectFrom('users').where('username', '=', username);
     const before = requireRow(await users.selectAll().forUpdate().executeTakeFirst(), 'user');
     const account = accountOf(before);
     if (ifSessionsFromMs !== undefined && ifSessionsFromMs !== account.sessionsFromMs) {
       throw new Fault('NOT_SIGNED_IN', 'The account has just been changed. Sign in again.');
     }
-    const values = { password_hash: passwordHash, is_active: isActive };
+    const was = standingOf(before);
+    const wanted = { role: role ?? was.role, isActive: isActive ?? was.isActive };
+    if (was.role === 'reseller' && role !== undefined) {
+      throw new Fault('INVALID_REQUEST', "A reseller's role cannot be changed.", { field: 'role' });
+    }
+    if (isActiveAdmin(was) && !isActiveAdmin(wanted) && admins.every((id) => id === before.id)) {
+      const sentence = say('"{name}" is the only admin who can sign in. Add another admin first.', { name: username });
+      throw new Fault('IN_USE', sentence);
+    }
+    // Naming `is_active` without a new `staff_state` would switch staff by the trigger.
+    const standing = wanted.role === was.role && wanted.isActive === was.isActive ? {} : roleColumnsOf(wanted);
     const ended = await endSessions(change, account, {
       nowMs: panel.clock.nowMs(),
       setsPassword: passwordHash !== undefined,
     });
     await change
       .updateTable('users')
-      .set({ ...values, ...columnOf(secondFactor), ...ended, row_version: before.row_version + 1 })
+      .set({
+        password_hash: passwordHash,
+        ...standing,
+        ...columnOf(secondFactor),
+        ...ended,
+        row_version: before.row_version + 1,
+      })
       .where('id', '=', before.id)
       .execute();
     const factor = secondFactor === undefined ? {} : { second_factor: secondFactor === null ? 'off' : 'on' };
-    const changes = { ...differences(before, values), ...factor, sessions: 'ended' };
+    const asked = { password_hash: passwordHash, role, is_active: isActive };
+    const changes = {
+      ...differences({ ...before, role: was.role, is_active: was.isActive }, asked),
+      ...factor,
+      sessions: 'ended',
+    };
     await audit({ actor, action: 'change', entity: 'user', entityId: before.id, changes });
     return userOf(await storedUsers(change).where('id', '=', before.id).executeTakeFirstOrThrow());
   });
 }
+
+const isActiveAdmin = ({ role, isActive }: Pick<StoredUser, 'role' | 'isActive'>): boolean =>
+  role === 'admin' && isActive;
 
 function columnOf(secondFactor: StoredSecondFactor | null | undefined): { second_factor?: string | null } {
   if (secondFactor === undefined) return {};
@@ -154,12 +172,22 @@ function columnOf(secondFactor: StoredSecondFactor | null | undefined): { second
 }
 
 /** Gives the account a value at once, so that main refuses the sessions of a namesake that another server has created. */
-function insertUser(
+async function insertUser(
   { clock }: DatabasePool,
   change: Changing,
   row: Insertable<Tables['users']>,
 ): Promise<{ id: number }> {
-  const duplicate = { username: `There is already a user "${row.username}".` };
+  // No unique index can refuse another letter case, because stored names may already differ only in it.
+  await sql`SELECT pg_advisory_xact_lock(hashtext('users'), hashtext(lower(${row.username} COLLATE "C")))`.execute(
+    change,
+  );
+  const namesake = await change
+    .selectFrom('users')
+    .select('username')
+    .where(namedInAnyCase(row.username))
+    .executeTakeFirst();
+  const duplicate = { username: `There is already a user "${namesake?.username ?? row.username}".` };
+  if (namesake !== undefined) throw new Fault('DUPLICATE', duplicate.username, { field: 'username' });
   return change
     .insertInto('users')
     .values({ ...row, sessions_valid_from: new Date(sessionsFromAfter(clock.nowMs())).toISOString() })

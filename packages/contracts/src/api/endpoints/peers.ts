@@ -193,6 +193,14 @@ export const serverEndpoints = {
     body: sessions.takeRevocationsBodySchema,
     reply: okReplySchema,
   },
+  spendCode: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/spend-code',
+    summary: "Uses up a second factor's code that was typed on a secondary",
+    body: sessions.revocationSchema,
+    reply: sessions.spendCodeReplySchema,
+  },
   listRevocations: {
     ...servers,
     method: 'POST',

@@ -19,7 +19,7 @@ export const peopleEndpoints = {
     runsOn: 'any',
     method: 'POST',
     path: '/api/people',
-    summary: 'Add an admin or a viewer',
+    summary: 'Add a person: admin, staff or viewer',
     body: people.createPersonBodySchema,
     reply: people.personSchema,
     successStatus: 201,
@@ -29,7 +29,8 @@ export const peopleEndpoints = {
     runsOn: 'any',
     method: 'PATCH',
     path: '/api/people/:name',
-    summary: 'Give a new password, or allow and forbid the sign-in; ends the sessions of this person',
+    summary:
+      'Change the role, password or right to sign in, or reset the second factor; ends the sessions of this person',
     body: people.changePersonBodySchema,
     reply: people.personSchema,
   },

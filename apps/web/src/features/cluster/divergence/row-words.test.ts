@@ -21,6 +21,13 @@ test('a renewal reads as in the audit log, without the columns that the database
   ]);
 });
 
+test('shows staff by their role, not as the disabled viewers that the table has', () => {
+  const viewer = { id: '3', username: 'sami', role: 'viewer', is_active: 'true', staff_state: null };
+  const staff = { ...viewer, is_active: 'false', staff_state: 'active' };
+  expect(wordsOf('users', staff, viewer)).toEqual(['Role: viewer → staff']);
+  expect(wordsOf('users', { ...staff, staff_state: 'disabled' }, staff)).toEqual(['Active: yes → no']);
+});
+
 test('shows a reference by its name, or by its number if the name is not known', () => {
   const omar = { id: '7', username: 'omar', service_id: '1' };
   expect(wordsOf('subscribers', omar)).toEqual(['Service: “Home 20”']);

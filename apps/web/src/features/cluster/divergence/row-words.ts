@@ -58,11 +58,18 @@ export const actOf = ({ act, old }: LostRow): LostRow['act'] =>
 export function shownName(row: RowValues | null): string | null {
   const values = row === null ? null : unfolded(row);
   // The user name of an e-mail channel is not its name.
-  return values === row ? nameOfRow(row) : (values?.['name'] ?? null);
+  return values === row || 'staff_state' in (row ?? {}) ? nameOfRow(row) : (values?.['name'] ?? null);
 }
 
-/** A notification channel keeps its values in one column of JSON. Returns any other row as it is. */
+/** Staff are stored as disabled viewers with a `staff_state`. A row with only the changed columns may lack the other two. */
+function withRole({ staff_state: state = null, ...row }: RowValues): RowValues {
+  if (state === null) return { ...row, role: row['role'] ?? 'viewer', is_active: row['is_active'] ?? 'false' };
+  return { ...row, role: 'staff', is_active: String(state === 'active') };
+}
+
+/** Returns the values as their form has them. A notification channel keeps them in one column of JSON. */
 export function unfolded(row: RowValues): RowValues {
+  if ('staff_state' in row) return withRole(row);
   const { settings, ...rest } = row;
   if (settings == null || !('secrets_sealed' in row)) return row;
   const fields = Object.entries(JSON.parse(settings) as Record<string, string | number | boolean | string[] | null>);

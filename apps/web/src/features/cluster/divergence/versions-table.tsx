@@ -34,11 +34,12 @@ function versionsOf({ row, options, words }: Decision, { conflict, isWhole }: Vi
   const [old = null, main = null] = [row.old, options.main]
     .map(unlessRemoved)
     .map((values) => values && unfolded(values));
+  const isAsStored = (column: string): boolean =>
+    row.old !== null && column in row.old && !('staff_state' in row.old && ['role', 'is_active'].includes(column));
   const changed = row.act === 'changed' ? known(conflict?.earlier ?? row.earlier) : null;
   return {
     ...{ earlier: changed && unfolded({ ...row.old, ...changed }), old, main, oldWords: words.old },
-    differs: (column) =>
-      row.old !== null && column in row.old ? options.differs.includes(column) : old?.[column] !== main?.[column],
+    differs: (column) => (isAsStored(column) ? options.differs.includes(column) : old?.[column] !== main?.[column]),
   };
 }
 

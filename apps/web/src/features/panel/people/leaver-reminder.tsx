@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import type { ApiToken } from '@proxpanel/contracts/accounts/api-tokens';
+import type { Person } from '@proxpanel/contracts/accounts/people';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { call } from '../../../api/client.ts';
@@ -18,29 +19,37 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 
 interface LeaverReminderProps {
-  /** A disabled admin. */
-  name: string;
-  /** False: the reminder appears only if this admin has left tokens behind. */
-  isJustDisabled: boolean;
+  /** Somebody who is no active admin, but may have been one. */
+  person: Person;
+  /** False: the reminder appears only if this person has left tokens behind. */
+  isJustChanged: boolean;
 }
 
-/** Says what disabling an admin leaves open, and offers to revoke that admin's API tokens (docs/guide/admin-leaves.md). */
-export function LeaverReminder({ name, isJustDisabled }: LeaverReminderProps) {
+/** Says what disabling or demoting an admin leaves open, and offers to revoke that admin's API tokens (docs/guide/admin-leaves.md). */
+export function LeaverReminder({ person, isJustChanged }: LeaverReminderProps) {
+  const { username: name, is_active: isDemoted } = person;
   const [isClosed, setClosed] = useState(false);
   const isViewer = useViewerReasons().length > 0;
   const list = useApiQuery('listTokens');
   const revoke = useChange(queryKeys.panel, revokeAll);
   // A token of the command line has no owner, and its `created_by` has spaces, which no account's name has.
   const tokens = list.data?.tokens.filter((token) => token.created_by === name && token.state !== 'expired') ?? [];
-  if (isClosed || (!isJustDisabled && tokens.length === 0 && revoke.isIdle)) return null;
+  if (isClosed || (!isJustChanged && tokens.length === 0 && revoke.isIdle)) return null;
   const close = (): void => {
     setClosed(true);
   };
   return (
-    <div ref={isJustDisabled ? takeFocus : null} tabIndex={-1} className="outline-none">
-      <Card title={t`Has ${name} left?`} aside={isViewer ? null : <Button compact onClick={close}>{t`Close`}</Button>}>
+    <div ref={isJustChanged ? takeFocus : null} tabIndex={-1} className="outline-none">
+      <Card
+        title={isDemoted ? t`${name} is no longer an admin` : t`Has ${name} left?`}
+        aside={isViewer ? null : <Button compact onClick={close}>{t`Close`}</Button>}
+      >
         <div className="flex max-w-prose flex-col gap-3">
-          <p>{t`The account is disabled, but that does not end every kind of access.`}</p>
+          <p>
+            {isDemoted
+              ? t`The new role does not end every kind of access that an admin has.`
+              : t`The account is disabled, but that does not end every kind of access.`}
+          </p>
           {list.data === undefined ? <NotLoaded {...notLoaded(list)} /> : null}
           {list.data !== undefined && tokens.length === 0 ? (
             <p role="status">{revoke.isIdle ? t`This account has no API tokens.` : t`Its API tokens are revoked.`}</p>
@@ -78,7 +87,7 @@ async function revokeAll(tokens: readonly ApiToken[]): Promise<void> {
 function SuspendedTokens({ tokens }: { tokens: readonly ApiToken[] }) {
   return (
     <>
-      <p>{t`Its API tokens are only suspended. They work wherever the account is still enabled, or is enabled again:`}</p>
+      <p>{t`Its API tokens are only suspended. They work wherever the account is still an active admin, or becomes one again:`}</p>
       <ul className="list-disc ps-5 font-medium wrap-anywhere">
         {tokens.map(({ id, name }) => (
           <li key={id}>

@@ -21,27 +21,34 @@ import { SessionsDialog } from './sessions-dialog.tsx';
 
 type OpenDialog = { kind: 'edit'; person: Person | null } | { kind: 'sessions'; person: Person };
 
-const isDisabledAdmin = (person: Person): boolean => person.role === 'admin' && !person.is_active;
+const isActiveAdmin = (person: Person): boolean => person.role === 'admin' && person.is_active;
 const needsNewPassword = (person: Person): boolean => person.is_active && person.needs_new_password === true;
 
-/** Lists everybody who may sign in. Admins add people here, and switch them off. */
+/** Lists everybody who may sign in. Admins add people here, change their roles, and switch them off. */
 export function PeopleList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const [justDisabled, setJustDisabled] = useState<readonly string[]>([]);
+  const [formerAdmins, setFormerAdmins] = useState<readonly string[]>([]);
   const list = useApiQuery('listPeople');
   const { reasons } = useWrites();
   const people = list.data?.people ?? null;
   const close = (): void => {
     setDialog(null);
   };
-  const noteSaved = ({ username, is_active: isActive }: Person): void => {
-    if (!isActive && dialog?.person?.is_active === true) setJustDisabled([...justDisabled, username]);
+  const noteSaved = (saved: Person): void => {
+    if (dialog?.person != null && isActiveAdmin(dialog.person) && !isActiveAdmin(saved))
+      setFormerAdmins([...formerAdmins, saved.username]);
   };
   return (
     <div className="flex flex-col gap-4">
-      {people?.filter(isDisabledAdmin).map(({ username }) => (
-        <LeaverReminder key={username} name={username} isJustDisabled={justDisabled.includes(username)} />
-      ))}
+      {people
+        ?.filter((person) => person.role !== 'reseller' && !isActiveAdmin(person))
+        .map((person) => (
+          <LeaverReminder
+            key={person.username}
+            person={person}
+            isJustChanged={formerAdmins.includes(person.username)}
+          />
+        ))}
       <Card
         title={t`People`}
         aside={
@@ -58,7 +65,14 @@ export function PeopleList() {
       >
         {people?.some(needsNewPassword) === true ? <NewPasswordAdvice /> : null}
         {people === null ? <NotLoaded {...notLoaded(list)} /> : <PeopleTable people={people} onOpen={setDialog} />}
-        {dialog?.kind === 'edit' ? <PersonDialog person={dialog.person} onSaved={noteSaved} onClose={close} /> : null}
+        {dialog?.kind === 'edit' ? (
+          <PersonDialog
+            person={dialog.person}
+            olderMembers={list.data?.members_without_staff ?? []}
+            onSaved={noteSaved}
+            onClose={close}
+          />
+        ) : null}
         {dialog?.kind === 'sessions' ? <SessionsDialog username={dialog.person.username} onClose={close} /> : null}
       </Card>
     </div>
