@@ -72,3 +72,16 @@ test('the command line creates a token on main, and revokes it on the secondary'
   await create('cron', 'cluster:read');
   expect(await statusWith(other, token)).toBe(401);
 });
+
+test('both servers refuse a token when its time is over', async () => {
+  const token = await create('short-lived', 'cluster:read');
+  const [row] = await main.postgres.query<{ ms: string }>(
+    "UPDATE api_tokens SET expires_at = now() + interval '3 s' WHERE name = 'short-lived' RETURNING extract(epoch FROM expires_at) * 1000 AS ms",
+  );
+  for (const server of [other, main]) {
+    await waitForStatus(server, token, 401);
+    expect(Date.now()).toBeGreaterThanOrEqual(Math.floor(Number(row?.ms)));
+  }
+  const { tokens } = await admin.expectOk(admin.get<ReplyOf<'listTokens'>>(TOKENS));
+  expect(tokens).toContainEqual(expect.objectContaining({ name: 'short-lived', state: 'expired' }));
+});

@@ -4,7 +4,10 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, expect, test } from 'vitest';
+import { assert, beforeAll, expect, test } from 'vitest';
+import type { NodeFile } from '@proxpanel/cluster/ports/node-file';
+import { publicKeyOf } from '@proxpanel/cluster/ports/server-keys';
+import { checkToken, signToken, wholeSeconds } from '@proxpanel/panel/sessions/session-token';
 import type { LoginReply } from '@proxpanel/contracts/accounts/auth';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';
@@ -143,3 +146,35 @@ test('while main is away the secondary remembers what it ended over a restart, a
     deadlineMs: 60_000,
   });
 }, 240_000);
+
+test('both servers refuse an access token after 15 minutes, and a session after 30 days', async () => {
+  const session = await signIn(main);
+  const { member_keys: keys } = JSON.parse(readFileSync(join(main.stateDirectory, 'node.json'), 'utf8')) as NodeFile;
+  const endsAtMs = wholeSeconds(Date.now()) + 3_000;
+  /** Returns the same token, as if main had signed it almost its whole lifetime ago. */
+  const aged = async (text: string, lifetimeMs: number): Promise<string> => {
+    const token = await checkToken(
+      text,
+      ['access', 'refresh'],
+      () => publicKeyOf('Ed25519', keys.public_key),
+      Date.now(),
+    );
+    assert(token !== null);
+    expect(token.expiresAtMs - Date.now()).toBeLessThanOrEqual(lifetimeMs);
+    return signToken({ ...token, expiresAtMs: endsAtMs }, keys, endsAtMs - lifetimeMs);
+  };
+  const old = {
+    token: await aged(session.token, 15 * 60_000),
+    refreshToken: await aged(session.refreshToken, 30 * 86_400_000),
+  };
+  const refusedAtMs = await Promise.all(
+    [main, secondary].map(async (server) => {
+      await waitFor(() => refusals(server, old), { describe: 'a refusal', until: (seen) => seen.includes(401) });
+      return Date.now();
+    }),
+  );
+  expect(Math.min(...refusedAtMs)).toBeGreaterThanOrEqual(endsAtMs);
+  for (const server of [main, secondary]) expect(await refusals(server, old)).toEqual([401, 401]);
+  // Only the time has ended them.
+  expect(await refusals(secondary, session)).toEqual([200, 200]);
+});
