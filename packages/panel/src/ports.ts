@@ -47,6 +47,11 @@ export interface StoredSecondFactor {
   readonly recovery_hashes: readonly string[];
 }
 
+interface ByAdmin {
+  /** The admin who asks. If that account has changed meanwhile, the write is refused with NOT_SIGNED_IN, so that it cannot undo a demotion. */
+  readonly byAdmin?: Credentials;
+}
+
 export interface UserStore {
   /** Finds the user with exactly this name. With `ignoreCase` and no such user, finds the only one whose name differs in case alone. */
   findByName(username: string, options?: { readonly ignoreCase: boolean }): Promise<StoredUser | null>;
@@ -55,11 +60,12 @@ export interface UserStore {
    *
    * @param actor who adds the user, for the audit log. Missing: no signed-in person.
    */
-  insert(user: Pick<StoredUser, 'username' | 'role' | 'passwordHash'>, actor?: string): Promise<void>;
+  insert(user: Pick<StoredUser, 'username' | 'role' | 'passwordHash'> & ByAdmin, actor?: string): Promise<void>;
   count(): Promise<number>;
 }
 
-export interface AccountChange extends Partial<Pick<StoredUser, 'passwordHash' | 'isActive' | 'secondFactor'>> {
+export interface AccountChange
+  extends ByAdmin, Partial<Pick<StoredUser, 'passwordHash' | 'isActive' | 'secondFactor'>> {
   readonly role?: PersonRole | undefined;
   /** If the account has another value by now, the change is refused with NOT_SIGNED_IN. */
   readonly ifSessionsFromMs?: number;

@@ -189,6 +189,8 @@ export type PasswordState = 'arrived' | 'kept' | 'unknown';
 export interface StaffAccounts {
   /** Locks all admins, in the order in which each change of an account does. Returns the ids of those who can sign in. */
   lockAdmins(): Promise<string[]>;
+  /** Returns the name of main's account that has this name in any letter case. */
+  nameInAnyCase(name: string): Promise<string | null>;
   /** Returns whether main, or one of these rows of `revoked_tokens`, has revoked the credentials of this version. */
   isOutdated(version: RowValues, revocations: readonly RowValues[]): Promise<boolean>;
   /** Stores rows of `revoked_tokens`, except those that would make an account of main outdated. */

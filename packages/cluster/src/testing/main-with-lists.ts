@@ -122,6 +122,9 @@ function addedRowsOf(world: World): AddedRowsPort {
   const addingOf = (listId: string): Adding => ({
     accounts: {
       lockAdmins: async () => world.admins,
+      nameInAnyCase: async (name) =>
+        world.tables['users']?.find((user) => user['username']?.toLowerCase() === name.toLowerCase())?.['username'] ??
+        null,
       isOutdated: async ({ sessions_valid_from: value }) => world.revokedValues.includes(value ?? ''),
       revoke: async (rows) => void (world.tables['revoked_tokens'] ??= []).push(...rows),
       endSessions: async (id, _, password) => void world.endedSessions.push(`${id} ${password}`),

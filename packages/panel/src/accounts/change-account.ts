@@ -3,7 +3,6 @@
  * of the user. The caller gets a new one.
  */
 import type { BodyOf } from '@proxpanel/contracts/api/endpoints';
-import { Fault } from '@proxpanel/contracts/fault';
 import type { OpenedSession, SessionUser } from '../sessions/session.ts';
 import type { AccountChange, AccountStore, StoredUser } from '../ports.ts';
 import { readOwnAccount, requirePassword, type Caller, type OwnAccountDeps } from './own-account.ts';
@@ -29,9 +28,7 @@ export async function changeOwnPassword(
 
 /** Faults: those of `readOwnAccount`; TOO_MANY_REQUESTS, READ_ONLY. */
 export async function endOtherSessions(deps: ChangeAccountDeps, session: SessionUser): Promise<OpenedSession> {
-  const user = await readOwnAccount(deps, session.username);
-  if (!deps.credentials.accepts(user, session)) throw new Fault('NOT_SIGNED_IN', 'Sign in first.');
-  return changeOwnAccount(deps, user, {});
+  return changeOwnAccount(deps, await readOwnAccount(deps, session), {});
 }
 
 /**

@@ -24,11 +24,11 @@ export async function createPerson(
   user: Caller,
   { username, role, password, own_password }: BodyOf<'createPerson'>,
 ): Promise<Person> {
-  await requirePassword(deps, user, { own_password });
+  const byAdmin = await requirePassword(deps, user, { own_password });
   await requireKnownRole(deps, role);
   const passwordHash = await hashPassword(password);
   return writeWithReply(
-    () => deps.users.insert({ username, role, passwordHash }, user.username),
+    () => deps.users.insert({ username, role, passwordHash, byAdmin }, user.username),
     () => ({ username, role, is_active: true, has_second_factor: false }),
   );
 }
@@ -44,18 +44,16 @@ export async function changePerson(
   username: string,
   { role, is_active: isActive, password, has_second_factor: hasFactor, own_password }: BodyOf<'changePerson'>,
 ): Promise<Person> {
-  const caller = await requirePassword(deps, user, { own_password });
-  const isOwn = caller.username === username;
+  const byAdmin = await requirePassword(deps, user, { own_password });
   // Otherwise the password and an open browser would be enough to remove it.
-  if (hasFactor === false && isOwn) {
+  if (hasFactor === false && byAdmin.username === username) {
     const sentence = 'You cannot reset your own second factor. Turn it off with a code, or ask another admin.';
     throw new Fault('INVALID_REQUEST', sentence, { field: 'has_second_factor' });
   }
   await requireKnownRole(deps, role);
   const change = {
     role,
-    // Otherwise an admin who calls this without a pause could undo their own demotion.
-    ...(isOwn ? { ifSessionsFromMs: caller.sessionsFromMs } : {}),
+    byAdmin,
     ...(hasFactor === false ? { secondFactor: null } : {}),
     ...(isActive === undefined ? {} : { isActive }),
     ...(password === undefined ? {} : { passwordHash: await hashPassword(password) }),

@@ -271,6 +271,15 @@ test('main decides about a code that it and two secondaries get at the same time
   expect(await spend('second', [main])).toBe(0);
 });
 
+test('a main that cannot be asked about a code learns of it before the sign-in ends', async () => {
+  const main = serverWith().start().revocations;
+  const { state, start } = serverWith();
+  state.isMain = false;
+  state.main = (revoked) => main.take(revoked);
+  state.spendOnMain = () => Promise.reject(new Fault('BAD_REPLY', 'The reply is not signed.'));
+  expect([await start().revocations.spend('code', END), await main.spend('code', END)]).toEqual([true, false]);
+});
+
 test('a synchronization does not use up a code about which main is being asked', async () => {
   const main = serverWith().start().revocations;
   const { state, start } = serverWith();

@@ -194,6 +194,17 @@ function createSpending(
     return true;
   }
 
+  async function askMain(code: RevokedSession): Promise<boolean> {
+    try {
+      return await deps.spendOnMain(code);
+    } catch (error) {
+      // A main with 2.2.0 lacks that route, but must learn of the code at once.
+      if (!(error instanceof Fault && ['NOT_FOUND', 'BAD_REPLY'].includes(error.code))) throw error;
+      await deps.tellMain([code]);
+      return true;
+    }
+  }
+
   return {
     async spend(jti, endsAtMs) {
       // Another server may have used it a moment ago. Replication brings this sooner than the next synchronization.
@@ -201,7 +212,7 @@ function createSpending(
       if (list.has(jti) || askingMain.has(jti)) return false;
       if (deps.mayStore()) return spendHere({ jti, endsAtMs });
       askingMain.add(jti);
-      const isFirst = await attempt('main', () => deps.spendOnMain({ jti, endsAtMs }));
+      const isFirst = await attempt('main', () => askMain({ jti, endsAtMs }));
       list.add(jti, endsAtMs);
       askingMain.delete(jti);
       // If main has not answered, `synchronize` sends it later.

@@ -40,6 +40,7 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
       const result = await work({
         accounts: {
           lockAdmins: notSimulated,
+          nameInAnyCase: notSimulated,
           isOutdated: notSimulated,
           revoke: notSimulated,
           endSessions: notSimulated,

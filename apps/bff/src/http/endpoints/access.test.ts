@@ -1,7 +1,9 @@
 import { FORWARDED_HEADER, isForPeople } from '@proxpanel/contracts/api/endpoint';
 import { endpoints, type EndpointName } from '@proxpanel/contracts/api/endpoints';
+import { once } from 'node:events';
+import { request, type IncomingMessage } from 'node:http';
 import { decodeJwt } from 'jose';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { withMainsAccounts, withNewKeys } from '@proxpanel/cluster/state/member-keys';
 import { membershipOf } from '@proxpanel/cluster/testing/node-file';
 import { registerRemaining, startTestApp, type TestApp } from '../testing/test-app.ts';
@@ -211,4 +213,18 @@ test("an admin of before a join acts on the cluster's routes alone, and main is 
   const [own, servers] = state.forwarded.map(({ sessionToken }) => sessionToken);
   expect(own).toBe(token);
   expect(decodeJwt(servers ?? '')).toMatchObject({ aud: 'proxpanel/server', sub: 'admin' });
+});
+
+test('refuses an admin who is disabled while the body is held back', async () => {
+  const testApp = await startTestApp();
+  registerRemaining(testApp.app);
+  const verify = vi.spyOn(testApp.sessions, 'verify');
+  const headers = { authorization: `Bearer ${await testApp.signIn('admin')}`, 'content-type': 'application/json' };
+  const held = request(`${testApp.url}${endpoints.rotateSecret.path}`, { method: 'POST', headers });
+  held.write('{');
+  await expect.poll(() => verify.mock.settledResults).toMatchObject([{ value: { role: 'admin' } }]);
+  testApp.state.users.admin = { role: 'admin', isActive: false };
+  await testApp.accounts.refresh();
+  const [reply] = (await once(held.end('}'), 'response')) as [IncomingMessage];
+  expect(reply.resume().statusCode).toBe(401);
 });

@@ -195,8 +195,10 @@ async function admit(
       if (endpoint.bytes !== undefined) {
         return { ...nobody, ...signedIn, input: await readUploadedBytes(request, response, endpoint.bytes) };
       }
-      const input = hasBody ? await readPeopleBody(request, response, endpoint.bodyLimits?.bytes) : undefined;
-      return { ...nobody, ...signedIn, input };
+      if (!hasBody) return { ...nobody, ...signedIn, input: undefined };
+      const input = await readPeopleBody(request, response, endpoint.bodyLimits?.bytes);
+      // A caller can hold the body back for half a minute, and be disabled or demoted meanwhile.
+      return { ...nobody, ...(await admitPersonOrProgram(name, request, deps)), input };
     }
     case 'script': {
       const scriptToken = bearerToken(request);

@@ -7,6 +7,7 @@ import { idOfCredentials, idOfUsedCode, type Credentials } from '@proxpanel/pane
 import type { Changing } from './audit.ts';
 import { endSessions, hasRevoked, revokeCredentials } from './end-sessions.ts';
 import { lockAdmins } from './last-admin.ts';
+import { nameInAnyCase } from './users.ts';
 
 const ROWS_AT_ONCE = 5_000;
 const CREDENTIALS = ['username', 'created_at', 'sessions_valid_from'] as const;
@@ -23,6 +24,7 @@ function credentialsOf(row: Partial<Pick<RowValues, (typeof CREDENTIALS)[number]
 export function accountsIn(db: Changing, now: () => number): StaffAccounts {
   return {
     lockAdmins: async () => (await lockAdmins(db)).map(String),
+    nameInAnyCase: (name) => nameInAnyCase(db, name),
     async isOutdated(version, revocations) {
       const id = idOfCredentials(credentialsOf(version));
       return revocations.some(({ jti }) => jti === id) || hasRevoked(db, id);

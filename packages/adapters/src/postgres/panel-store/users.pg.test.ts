@@ -1,4 +1,4 @@
-import { afterAll, assert, beforeAll, expect, test } from 'vitest';
+import { afterAll, assert, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { resellerSchema } from '@proxpanel/contracts/panel/resellers';
 import { changeReseller, createReseller } from '@proxpanel/panel/accounts/resellers';
 import { createUser } from '@proxpanel/panel/accounts/create-user';
@@ -154,6 +154,24 @@ test('the last admin who can sign in keeps the role, also beside admins who cann
     await expect(users.change(last?.username ?? '', change, 'ann')).rejects.toMatchObject({ code: 'IN_USE' });
   expect(await users.change('outdated', { role: 'viewer' }, 'ann')).toMatchObject({ role: 'viewer' });
   await expect(users.change('rob', { role: 'admin' }, 'ann')).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
+});
+
+test('an admin whose account has changed since the check of the password changes and adds nobody', async () => {
+  const { users } = await newViewer('demoted');
+  const byAdmin = await users.change('demoted', { role: 'admin', passwordHash: '$x' }, 'ann');
+  await users.change('demoted', { role: 'staff' }, 'ann');
+  const refusal = { code: 'NOT_SIGNED_IN' };
+  await expect(users.change('demoted', { role: 'admin', byAdmin }, 'demoted')).rejects.toMatchObject(refusal);
+  await expect(users.insert({ username: 'mole', role: 'admin', passwordHash: '$x', byAdmin })).rejects.toMatchObject(
+    refusal,
+  );
+});
+
+test('adds and disables accounts before the migration for staff', async () => {
+  await database.server.query('ALTER TABLE users RENAME staff_state TO not_yet');
+  onTestFinished(async () => void (await database.server.query('ALTER TABLE users RENAME not_yet TO staff_state')));
+  const { users } = await newViewer('early');
+  expect(await users.change('early', { isActive: false }, 'ann')).toMatchObject({ role: 'viewer', isActive: false });
 });
 
 test('staff are stored as disabled viewers, and `is_active` by SQL switches them', async () => {

@@ -47,10 +47,11 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
         return row === undefined ? null : userOf(row);
       }),
     list: () => panel.guard(async () => (await storedUsers(db).orderBy('username').execute()).map(userOf)),
-    insert: ({ username, role, passwordHash }, actor = THIS_SERVER) =>
+    insert: ({ username, role, passwordHash, byAdmin }, actor = THIS_SERVER) =>
       withAuditRow(panel, async (change, audit) => {
+        if (byAdmin !== undefined) await lockAdmins(change, byAdmin);
         const row = { username, role, password_hash: passwordHash };
-        const { id } = await insertUser(panel, change, { ...row, ...roleColumnsOf({ role, isActive: true }) });
+        const { id } = await insertUser(panel, change, { ...row, ...roleColumnsOf(null, { role, isActive: true }) });
         await audit({
           actor,
           action: 'create',
@@ -73,6 +74,12 @@ export function createUserStore(panel: DatabasePool): UserStore & AccountStore {
   };
 }
 
+export async function nameInAnyCase(db: Db, name: string): Promise<string | null> {
+  return (
+    (await db.selectFrom('users').select('username').where(namedInAnyCase(name)).executeTakeFirst())?.username ?? null
+  );
+}
+
 function namedInAnyCase(username: string): RawBuilder<SqlBool> {
   return sql`lower(username COLLATE "C") = ${username.replaceAll(/[A-Z]/g, (letter) => letter.toLowerCase())}`;
 }
@@ -86,7 +93,7 @@ function storedUsers(db: Db) {
       'role',
       'password_hash as passwordHash',
       'is_active',
-      sql<RoleColumns['staff_state']>`to_jsonb(users) ->> 'staff_state'`.as('staff_state'),
+      sql<Required<RoleColumns>['staff_state']>`to_jsonb(users) ->> 'staff_state'`.as('staff_state'),
       'created_at',
       sql<string | null>`(to_jsonb(users) ->> 'sessions_valid_from')::timestamptz`.as('sessions_valid_from'),
       sql<StoredSecondFactor | null>`nullif(to_jsonb(users) -> 'second_factor', 'null')`.as('secondFactor'),
@@ -114,11 +121,11 @@ function userOf(row: AccountRow & Pick<StoredUser, 'passwordHash' | 'secondFacto
 async function changeUser(
   panel: DatabasePool,
   username: string,
-  { role, passwordHash, isActive, secondFactor, ifSessionsFromMs }: AccountChange,
+  { role, passwordHash, isActive, secondFactor, ifSessionsFromMs, byAdmin }: AccountChange,
   actor: string,
 ): Promise<StoredUser> {
   return withAuditRow(panel, async (change, audit) => {
-    const admins = await lockAdmins(change);
+    const admins = await lockAdmins(change, byAdmin);
     const users = change.selectFrom('users').where('username', '=', username);
     const before = requireRow(await users.selectAll().forUpdate().executeTakeFirst(), 'user');
     const account = accountOf(before);
@@ -130,12 +137,10 @@ async function changeUser(
     if (was.role === 'reseller' && role !== undefined) {
       throw new Fault('INVALID_REQUEST', "A reseller's role cannot be changed.", { field: 'role' });
     }
-    if (isActiveAdmin(was) && !isActiveAdmin(wanted) && admins.every((id) => id === before.id)) {
+    if (isActiveAdmin(was) && !isActiveAdmin(wanted) && admins.length === 1 && admins[0] === before.id) {
       const sentence = say('"{name}" is the only admin who can sign in. Add another admin first.', { name: username });
       throw new Fault('IN_USE', sentence);
     }
-    // Naming `is_active` without a new `staff_state` would switch staff by the trigger.
-    const standing = wanted.role === was.role && wanted.isActive === was.isActive ? {} : roleColumnsOf(wanted);
     const ended = await endSessions(change, account, {
       nowMs: panel.clock.nowMs(),
       setsPassword: passwordHash !== undefined,
@@ -144,7 +149,7 @@ async function changeUser(
       .updateTable('users')
       .set({
         password_hash: passwordHash,
-        ...standing,
+        ...roleColumnsOf(was, wanted),
         ...columnOf(secondFactor),
         ...ended,
         row_version: before.row_version + 1,
@@ -181,13 +186,9 @@ async function insertUser(
   await sql`SELECT pg_advisory_xact_lock(hashtext('users'), hashtext(lower(${row.username} COLLATE "C")))`.execute(
     change,
   );
-  const namesake = await change
-    .selectFrom('users')
-    .select('username')
-    .where(namedInAnyCase(row.username))
-    .executeTakeFirst();
-  const duplicate = { username: `There is already a user "${namesake?.username ?? row.username}".` };
-  if (namesake !== undefined) throw new Fault('DUPLICATE', duplicate.username, { field: 'username' });
+  const taken = await nameInAnyCase(change, row.username);
+  const duplicate = { username: `There is already a user "${taken ?? row.username}".` };
+  if (taken !== null) throw new Fault('DUPLICATE', duplicate.username, { field: 'username' });
   return change
     .insertInto('users')
     .values({ ...row, sessions_valid_from: new Date(sessionsFromAfter(clock.nowMs())).toISOString() })

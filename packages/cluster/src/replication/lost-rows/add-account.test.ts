@@ -197,3 +197,24 @@ describe('a new API token', () => {
     expect(split.world.tables['api_tokens']).toEqual([token.old]);
   });
 });
+
+describe('both servers have created an account of one name', () => {
+  const viewer = { ...KARIM, role: 'viewer', staff_state: null };
+
+  async function splitWith(mains: RowValues) {
+    const split = await aSplit([created('users', viewer, { sealed })], { users: [{ ...mains, id: '9' }] });
+    split.world.tableParts['users'] = { uniques: [['username']] };
+    return split;
+  }
+
+  test('staff and a viewer are not offered as the same person', async () => {
+    expect((await (await splitWith(viewer)).options(0)).same).not.toBeNull();
+    const split = await splitWith({ ...viewer, is_active: 'false', staff_state: 'active' });
+    expect(await split.options(0)).toMatchObject({ same: null });
+  });
+
+  test('the name in another letter case is no free name', async () => {
+    const split = await splitWith(KARIM);
+    await expect(split.add(0, { instead: { username: 'KARIM' } })).rejects.toMatchObject({ code: 'DUPLICATE' });
+  });
+});

@@ -1,4 +1,4 @@
-/** Finds main's row for one that staff may have entered on both servers (docs/safety.md#duplicates). */
+/** Finds main's row for one that clerks may have entered on both servers (docs/safety.md#duplicates). */
 import { UNIQUE_NAMES, type RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { CREATION_TIMES } from '@proxpanel/contracts/panel/field-groups';
 import { withMainsKeys } from './mains-keys.ts';
@@ -21,9 +21,12 @@ export async function findNamesake(task: RowTask, values: RowValues): Promise<Ro
   const columns =
     column === undefined ? chosenKeyOf(task) : (table.uniques.find((each) => each.includes(column)) ?? [column]);
   const found = columns === null ? null : await table.lock(pick(values, columns), hideSecrets(task));
-  if (found === null || found['role'] !== values['role']) return null;
+  if (found === null || roleOf(found) !== roleOf(values)) return null;
   return claimed.rivalOf(row, found['id'] ?? '') === undefined ? found : null;
 }
+
+/** Staff are stored as viewers with a `staff_state`. */
+const roleOf = (row: RowValues): string | null | undefined => (row['staff_state'] == null ? row['role'] : 'staff');
 
 /** An id that the database does not count is a name too, such as that of a notification channel. */
 function chosenKeyOf({ table, row }: RowTask): string[] | null {

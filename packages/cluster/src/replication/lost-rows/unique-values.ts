@@ -44,7 +44,10 @@ export async function withFreeValues(
     const column = columns.find((name) => replacementSchemaOf(task.row.table, name) !== undefined);
     const key = pick({ ...own, ...chosen }, columns);
     if (column === undefined || !Object.hasOwn(chosen, column) || Object.values(key).includes(null)) continue;
-    const holder = await task.table.lock(key, hideSecrets(task));
+    // A typed name of an account is a new one, so it must differ from all others in more than its letter case.
+    const isNewAccountName = task.row.table === 'users' && instead[column] !== undefined;
+    const taken = isNewAccountName ? await task.adding.accounts.nameInAnyCase(chosen[column] ?? '') : null;
+    const holder = await task.table.lock(taken === null ? key : { [column]: taken }, hideSecrets(task));
     if (holder !== null && holder['id'] !== own?.['id']) clashes.push({ column, key, holder });
   }
   const [first] = clashes;
