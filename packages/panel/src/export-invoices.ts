@@ -2,7 +2,7 @@
 import type { InvoiceFilters } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { csvFile } from './csv.ts';
-import type { RecordStore, SettingsStore } from './ports.ts';
+import type { RecordStore } from './ports.ts';
 
 const COLUMNS = [
   'number',
@@ -18,18 +18,12 @@ const COLUMNS = [
 
 interface ExportDeps {
   readonly records: Pick<RecordStore, 'streamInvoices'>;
-  readonly settings: Pick<SettingsStore, 'read'>;
 }
 
 /** Faults while it runs: DATABASE_DOWN. */
-export async function* exportInvoices(
-  { records, settings }: ExportDeps,
-  filters: InvoiceFilters,
-): AsyncGenerator<string> {
-  const { currency } = (await settings.read()).settings;
+export async function* exportInvoices({ records }: ExportDeps, filters: InvoiceFilters): AsyncGenerator<string> {
   yield* csvFile(COLUMNS, records.streamInvoices(filters), {
     number: (invoice) => invoiceNumberOf(invoice.id),
     amount: (invoice) => (invoice.amount_minor / 100).toFixed(2),
-    currency: () => currency,
   });
 }
