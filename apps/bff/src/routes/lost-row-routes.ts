@@ -7,6 +7,7 @@ import { answerDuplicates } from '@proxpanel/cluster/replication/lost-rows/answe
 import { compareSides } from '@proxpanel/cluster/replication/lost-rows/compare-sides';
 import { findParting } from '@proxpanel/cluster/replication/lost-rows/find-parting';
 import { giveUpRows } from '@proxpanel/cluster/replication/lost-rows/give-up-rows';
+import { currencyIfKnown, withCurrency } from '@proxpanel/cluster/replication/lost-rows/list-currency';
 import { readAddedRows, readProgress } from '@proxpanel/cluster/replication/lost-rows/read-added-rows';
 import {
   pageOfRows,
@@ -51,7 +52,12 @@ export function registerLostRowRoutes(
     await compareSides(context);
     return { ok: true as const };
   });
-  register('lostRows', ({ params, query }) => pageOfRows(readerOf(context, params.id), params.id, query));
+  register('lostRows', async ({ params, query }) => {
+    const reader = readerOf(context, params.id);
+    const { rows, next } = await pageOfRows(reader, params.id, query);
+    const currency = await currencyIfKnown({ ...reader, addedRows: context.addedRows }, requireList(reader, params.id));
+    return { rows: rows.map((row) => withCurrency(row, currency)), next };
+  });
   register('addLostRow', async ({ params, body, user }) => {
     const added = await addLostRow(context, params.id, body, user.username);
     // The row may be an account, whose former password and sessions must end with this reply.
@@ -74,11 +80,16 @@ export function registerLostRowRoutes(
     const csv = csvFile(reader.isCompared ? comparedColumns : columns, cells);
     return Promise.resolve(fileOf(list, 'csv', withByteOrderMark(csv, query.bom)));
   });
-  register('lostRowsAsSql', ({ params, query }) => {
+  register('lostRowsAsSql', async ({ params, query }) => {
     const list = requireList(context, params.id);
     const tables = list.tables.filter(({ name }) => query.table === undefined || query.table === name);
-    const sql = asSql(list, tables, ({ name }) => storedRowsOf(context, list, name));
-    return Promise.resolve(fileOf(list, 'sql', sql));
+    const sql = asSql(
+      list,
+      tables,
+      ({ name }) => storedRowsOf(context, list, name),
+      await currencyIfKnown(context, list),
+    );
+    return fileOf(list, 'sql', sql);
   });
 }
 

@@ -239,6 +239,8 @@ export interface AddedRowsPort extends Pick<Adding, 'findOrigins'> {
   countSettled(listIds: readonly string[]): Promise<number>;
   /** Returns those of the idempotency keys that main has. */
   findKeys(ids: readonly string[]): Promise<RequestKey[]>;
+  /** Returns the first currency that main has replaced since then without relabelling its rows. null: there is none. */
+  currencyReplacedSince(at: string): Promise<string | null>;
   /**
    * Saves everything that `work` does, or nothing. The commit waits for the standbys, as each commit of the panel does.
    *

@@ -52,6 +52,7 @@ function createWorld() {
     added: [] as (AddedRow & { readonly listId: string })[],
     givenUp: new Map<string, Set<number>>(),
     audit: [] as object[],
+    replacedCurrency: null as string | null,
     countedSessions: [] as string[],
     boundSessions: [] as unknown[],
     /** The `radacctid` under which main has each unknown session. */
@@ -152,6 +153,7 @@ function addedRowsOf(world: World): AddedRowsPort {
       yield* addedFrom(id);
     },
     givenUp: async (id) => world.givenUp.get(id) ?? new Set(),
+    currencyReplacedSince: async () => world.replacedCurrency,
     countSettled: async (ids) =>
       ids.reduce((sum, id) => sum + addedFrom(id).length + (world.givenUp.get(id)?.size ?? 0), 0),
     findKeys,

@@ -339,7 +339,15 @@ const duplicateSchema = z.object({
   main_id: z.string(),
   /** Only for an invoice or a payment. Any other pair has equal values. */
   money: z
-    .object({ amount_minor: z.int(), old_id: z.string(), old_at: timestampSchema, main_at: timestampSchema })
+    .object({
+      amount_minor: z.int(),
+      old_id: z.string(),
+      old_at: timestampSchema,
+      main_at: timestampSchema,
+      /** Missing: the company's present one. */
+      old_currency: z.string().optional(),
+      main_currency: z.string().optional(),
+    })
     .optional(),
 });
 export type Duplicate = z.infer<typeof duplicateSchema>;

@@ -83,6 +83,8 @@ const openRowSchema = z.object({
   /** Also a new subscriber who was renewed afterwards. */
   is_renewed: z.boolean(),
   amount_minor: z.int().optional(),
+  /** Missing: the company's present one. */
+  currency: z.string().optional(),
 });
 export type OpenRow = z.infer<typeof openRowSchema>;
 
@@ -95,8 +97,11 @@ const openTableSchema = z.object({
   renewed: countSchema,
   /** How many of the new rows were changed afterwards, for example marked as paid. */
   changed_later: countSchema,
-  /** The sum of the new invoices or payments. */
+  /** The sum of the new invoices or payments in `currency`. */
   amount_minor: z.number(),
+  /** That of the newest one. Missing: the company's present one. */
+  currency: z.string().optional(),
+  other_sums: z.array(z.object({ currency: z.string(), amount_minor: z.number() })).optional(),
   /** At most 200, renewals first. */
   rows: z.array(openRowSchema),
 });

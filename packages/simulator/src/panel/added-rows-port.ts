@@ -32,6 +32,7 @@ export function createAddedRowsPort(world: World, server: Server, ask: Ask): Add
     givenUp: () => Promise.resolve(new Set()),
     findKeys: () => Promise.resolve([]),
     findOrigins: notSimulated,
+    currencyReplacedSince: () => ask(() => null),
     countSettled: (ids) => ask(() => ids.flatMap((id) => addedFrom(postgres.replayed, id)).length),
     async change(listId, work) {
       const { begun, incarnation } = await ask(() => ({ begun: postgres.end, incarnation: postgres.incarnation }));

@@ -163,12 +163,14 @@ function statementsOf(
     },
     async createdSince(row, { column, at, xid }) {
       const after = (more: number): string => `$${String(columnsIn(row).length + more)}`;
-      const isUnchanged = "coalesce(to_jsonb(mains) ->> 'row_version', '0') = '0'";
+      // A relabelled currency leaves the version as it is.
+      const isUnchanged = `coalesce(to_jsonb(mains) ->> 'row_version', '0') = '0' AND NOT EXISTS (
+        SELECT FROM public.cluster_journal WHERE row_id = mains.id AND table_name = ${after(3)} AND old_values ? 'currency')`;
       const found = await transaction.query<{ id: string }>(
         `SELECT id::text FROM ONLY ${table.sql_name} AS mains ${where(row)}
             AND (${pg.escapeIdentifier(column)} > ${after(1)} OR ${writtenSinceSql('xmin', after(2))} AND ${isUnchanged})
           ORDER BY mains.id`,
-        [...valuesIn(row), at, xid ?? null],
+        [...valuesIn(row), at, xid ?? null, table.name],
       );
       return found.map(({ id }) => id);
     },

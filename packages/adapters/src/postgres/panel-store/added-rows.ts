@@ -17,6 +17,7 @@ import { sessionsIn } from '../lost-rows/session-subscribers.ts';
 import { accountsIn } from './added-accounts.ts';
 import { withPatientAuditRow } from './audit.ts';
 import { createBusinessCalendar } from './business-calendar.ts';
+import { currencyReplacedSince } from './currency.ts';
 import { queryIn } from './mass-changes/transaction.ts';
 import { ADDED_SQL, asAddedRow, KEYS_SQL, recordsIn, type StoredAddition } from './row-records.ts';
 
@@ -57,6 +58,7 @@ export function createAddedRows(
     countSettled: async (listIds) =>
       (await countIn('added_rows', listIds)) + (await countIn('cluster_given_up_rows', listIds)),
     findKeys: (ids) => panel.query<RequestKey>(KEYS_SQL, [ids]),
+    currencyReplacedSince: (at) => panel.guard(() => currencyReplacedSince(panel.db, at)),
     findOrigins: (ids) => findOrigins(panel, ids),
     change: (listId, work, call = {}) =>
       withPatientAuditRow(panel, async (db, audit) => {

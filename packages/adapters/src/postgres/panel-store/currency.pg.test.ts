@@ -4,8 +4,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ChangePanelSettingsBody } from '@proxpanel/contracts/panel/records';
 import { exportInvoices } from '@proxpanel/panel/export-invoices';
 import { startPostgres, type PostgresServer } from '@proxpanel/testbed/postgres-server';
+import { openMainsTable } from '../lost-rows/mains-table.ts';
 import { migrate, migrations } from '../migrations/migrations.ts';
 import { connect, recordingLog, type TestConnections } from '../testing/test-database.ts';
+import { currencyReplacedSince } from './currency.ts';
 import { createRecordStore } from './records.ts';
 import { createSettingsStore } from './settings.ts';
 import { createResellerStore } from './users.ts';
@@ -117,7 +119,29 @@ test('relabelling corrects all rows with the wrong label, with one audit entry',
   });
   expect((await records().listAudit({ limit: 1 })).rows[0]?.changes).toEqual({
     currency: ['LBP', 'IQD'],
+    relabel: true,
     relabelled_invoices: 4_502,
     relabelled_payments: 1,
   });
+});
+
+test('only a change that has left the rows alone has replaced a currency', async () => {
+  const [relabelled, replaced] = (await records().listAudit({ limit: 2, entity: 'settings' })).rows;
+  expect(relabelled?.changes).toMatchObject({ relabel: true });
+  expect(await currencyReplacedSince(connections.cluster.db, '2020-01-01T00:00:00Z')).toBe('USD');
+  expect(await currencyReplacedSince(connections.cluster.db, replaced?.at ?? '')).toBeNull();
+});
+
+test("a payment that was only relabelled since a fork is no duplicate of an old main's", async () => {
+  const [fork] = await server.query<{ xid: number; at: string }>(
+    'SELECT pg_current_xact_id()::text::int AS xid, now()::text AS at',
+  );
+  await changeSettings({ currency: 'JOD', relabel: true });
+  const { id } = await pay(-9);
+  const found = await connections.cluster.session(async (session) => {
+    const options = { open: String, catalog: new Map() };
+    const table = await openMainsTable(session, connections.cluster, 'reseller_transactions', options);
+    return table?.createdSince({ amount_minor: '-9' }, { column: 'at', at: fork?.at ?? '', xid: fork?.xid });
+  });
+  expect(found).toEqual([String(id)]);
 });

@@ -2,6 +2,7 @@
 import { sql, type RawBuilder } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { DatabasePool } from '../connections/pool.ts';
+import { AUDIT_ID } from '../migrations/search-indexes.ts';
 import type { Changing } from './audit.ts';
 
 type Db = DatabasePool['db'];
@@ -52,6 +53,15 @@ export async function requireOwnCurrencies(db: Db): Promise<void> {
     'VERSION_MISMATCH',
     "The currency cannot be changed until main's tables are updated. Try again shortly.",
   );
+}
+
+/** Only an entry with `relabel: false` counts, because each change under 2.2.0 relabelled all rows. */
+export async function currencyReplacedSince(db: Db, at: string): Promise<string | null> {
+  const { rows } = await sql<{ currency: string }>`
+    SELECT changes -> 'currency' ->> 0 AS currency FROM audit_log
+     WHERE ${sql.raw(AUDIT_ID)} = 'panel' AND entity = 'settings' AND changes -> 'relabel' = 'false' AND at > ${at}::timestamptz
+     ORDER BY id LIMIT 1`.execute(db);
+  return rows[0]?.currency ?? null;
 }
 
 /** Gives the rows in the currency `from` the label `to`, and counts them. The amounts stay. */

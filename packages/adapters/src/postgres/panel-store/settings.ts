@@ -35,7 +35,11 @@ export function createSettingsStore(panel: DatabasePool): SettingsStore {
           .set({ ...values, row_version: seen + 1 })
           .returning(SETTINGS)
           .executeTakeFirstOrThrow();
-        const changes = { ...differences(before, values), ...relabelled };
+        const changes = {
+          ...differences(before, values),
+          ...(isNewCurrency ? { relabel: isRelabelling } : {}),
+          ...relabelled,
+        };
         await audit({ actor, action: 'change', entity: 'settings', entityId: 'panel', changes });
         return { settings, row_version: rowVersion };
       }),

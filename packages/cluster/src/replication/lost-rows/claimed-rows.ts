@@ -17,7 +17,10 @@ const TIME_COLUMNS: ReadonlyMap<string, string> = new Map([
   ['reseller_transactions', 'at'],
 ]);
 
-/** Returns the party and the amount of a payment or invoice. null: the row is neither. */
+/**
+ * Returns the party and the amount of a payment or invoice. null: the row is neither. The currency is left out, because one server may
+ * have corrected its label.
+ */
 export function paymentOf(table: string, row: RowValues): { values: RowValues; timeColumn: string } | null {
   const timeColumn = TIME_COLUMNS.get(table);
   // The invoice of a deleted subscriber has only the name.

@@ -5,9 +5,11 @@ import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';
 import type { RowAuditEntry } from '../../ports/lost-row-ports.ts';
 import type { ReplicationContext } from '../context.ts';
+import { currencyOfList, withCurrency } from './list-currency.ts';
 import { countByTable, readOutcomes } from './read-added-rows.ts';
 import { findRow, requireList } from './read-lost-rows.ts';
 import { requireWrites } from './row-task.ts';
+import { pick } from './row-values.ts';
 
 /**
  * The verdict and "Add all" then leave these rows out. Each can still be added by itself. A second call changes nothing.
@@ -40,11 +42,14 @@ async function describeRow(
 ): Promise<Omit<RowAuditEntry, 'act'>> {
   const row = await findRow(context, list, number);
   if (row === undefined) throw new Fault('NOT_FOUND', say('This list has no such row.'));
-  const values = row.old ?? row.main;
+  const values = withCurrency(row, await currencyOfList(context, list)).old ?? row.main;
   const keys = list.tables.find(({ name }) => name === row.table)?.columns.filter((column) => column.is_key) ?? [];
   const [name, amount] = [nameOfRow(values), values?.['amount_minor']];
   return {
     row: [row.table, ...keys.map((key) => values?.[key.name])].join(' '),
-    changes: { ...(name === null ? {} : { name }), ...(amount == null ? {} : { amount_minor: Number(amount) }) },
+    changes: {
+      ...(name === null ? {} : { name }),
+      ...(amount == null ? {} : { amount_minor: Number(amount), ...pick(values ?? {}, ['currency']) }),
+    },
   };
 }

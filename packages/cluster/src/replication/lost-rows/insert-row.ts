@@ -6,6 +6,7 @@ import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { CREATION_TIMES } from '@proxpanel/contracts/panel/field-groups';
 import type { MainsTable } from '../../ports/lost-row-ports.ts';
 import { differing, isHidden, keyOf, pick, writableIn } from './row-values.ts';
+import { withCurrency } from './list-currency.ts';
 import { withMainsKeys } from './mains-keys.ts';
 import { NO_CHANGE, type RowResult } from './record-row.ts';
 import { isRefusal, Waiting } from './refusals.ts';
@@ -41,7 +42,7 @@ export async function insertRow(task: RowTask, old: RowValues, decision: Decisio
   const placeholders = table.columns
     .filter(({ name }) => secrets.includes(name))
     .map(({ name, is_required: isRequired }) => [name, isRequired ? unknown() : null] as const);
-  const written = { ...free, ...newKey };
+  const written = { ...pick(withCurrency(row, task.currency).old ?? {}, ['currency']), ...free, ...newKey };
   await table.insert({ ...written, ...Object.fromEntries(placeholders), ...sealed });
   await countSessions(task, written);
   if (subscriber !== null) await task.adding.bindSession(written['radacctid'] ?? '', subscriber, true);

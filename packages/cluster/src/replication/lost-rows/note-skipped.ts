@@ -3,6 +3,7 @@ import { nameOfRow, type AddAllResult, type Duplicate } from '@proxpanel/contrac
 import { isMissed } from '@proxpanel/contracts/cluster/missing-rows';
 import type { Fault } from '@proxpanel/contracts/fault';
 import { paymentOf } from './claimed-rows.ts';
+import { withCurrency } from './list-currency.ts';
 import { withMainsKeys } from './mains-keys.ts';
 import { reasonOf, Waiting } from './refusals.ts';
 import type { RowTask } from './row-task.ts';
@@ -35,11 +36,13 @@ async function nameOfReseller(task: RowTask): Promise<string | null> {
   return nameOfRow((await users?.lock({ id })) ?? null);
 }
 
-async function moneyOf({ table, row }: RowTask, mainsId: string): Promise<Pick<Duplicate, 'money'>> {
-  const old = row.old ?? {};
+async function moneyOf({ table, row, currency }: RowTask, mainsId: string): Promise<Pick<Duplicate, 'money'>> {
+  const old = withCurrency(row, currency).old ?? {};
   const column = paymentOf(row.table, old)?.timeColumn;
   if (column === undefined) return {};
   const isoTime = (text: string | null | undefined): string => new Date(Date.parse(text ?? '') || 0).toISOString();
-  const times = { old_at: isoTime(old[column]), main_at: isoTime((await table.lock({ id: mainsId }))?.[column]) };
-  return { money: { amount_minor: Number(old['amount_minor']), old_id: old['id'] ?? '', ...times } };
+  const main = await table.lock({ id: mainsId });
+  const times = { old_at: isoTime(old[column]), main_at: isoTime(main?.[column]) };
+  const currencies = { old_currency: old['currency'] ?? undefined, main_currency: main?.['currency'] ?? undefined };
+  return { money: { amount_minor: Number(old['amount_minor']), old_id: old['id'] ?? '', ...times, ...currencies } };
 }

@@ -7,6 +7,7 @@ import { requireMembership } from '../../state/membership.ts';
 import type { ReplicationContext } from '../context.ts';
 import { addedElsewhere, readGivenUp } from './added-elsewhere.ts';
 import { createClaimedRows, type ClaimedRows } from './claimed-rows.ts';
+import { currencyOfList } from './list-currency.ts';
 import { codeOfSecret } from './make-list.ts';
 import type { ListedRow } from './read-lost-rows.ts';
 import { createRowIndex, type RowIndex } from './row-index.ts';
@@ -23,6 +24,8 @@ export interface ListTask {
   /** The rows that count as added without a record of their own, by number. */
   readonly known: Map<number, AddedRow>;
   readonly givenUp: ReadonlySet<number>;
+  /** See `currencyOfList`. */
+  readonly currency: string | null;
   /** The answers of `renamedSince`, by table. Each needs a pass over the journal. */
   readonly renamed: Map<string, ReadonlyMap<string, string>>;
 }
@@ -36,7 +39,17 @@ export interface RowTask extends ListTask {
 export async function beginListTask(context: ReplicationContext, list: LostRowList): Promise<ListTask> {
   const find = createRowIndex(context, list);
   const [known, givenUp] = [await addedElsewhere(context, list, find), await readGivenUp(context, list)];
-  return { context, list, find, claimed: createClaimedRows(context, list), known, givenUp, renamed: new Map() };
+  const currency = await currencyOfList(context, list);
+  return {
+    context,
+    list,
+    find,
+    claimed: createClaimedRows(context, list),
+    known,
+    givenUp,
+    currency,
+    renamed: new Map(),
+  };
 }
 
 /** Returns whether this row of the list is neither added nor given up. */

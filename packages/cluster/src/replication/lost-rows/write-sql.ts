@@ -12,6 +12,7 @@ import {
 } from '@proxpanel/contracts/cluster/lost-rows';
 import { RECOVERY_FILE_KEY } from '@proxpanel/contracts/panel/undo';
 import { paymentOf } from './claimed-rows.ts';
+import { lacksCurrency, withCurrency } from './list-currency.ts';
 
 /** Only a list of an older panel has these rows. The database counts them from `radacct`, so they would count twice. */
 export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
@@ -20,6 +21,7 @@ export const COUNTED_TABLES: ReadonlySet<string> = new Set(['fup_counters']);
 const REQUIRED_SECRETS: readonly string[] = ['password_hash', 'secret_sealed'];
 /** These tell a row from another one to which main has given the same key. */
 const IDENTIFYING: ReadonlySet<string> = new Set(['username', 'name', 'created_at']);
+const CURRENCY = { name: 'currency', is_key: false, is_counted: false, is_generated: false };
 
 type RowsIn = (table: LostTable) => AsyncIterable<readonly StoredRow[]>;
 /** Returns the SQL conditions under which main has the rows to which these columns of a row refer. */
@@ -31,8 +33,14 @@ type Checks = (row: StoredRow, names: readonly string[]) => string[];
  * Yields the file in pieces, one table after the other: a row can only be inserted after the rows to which it refers.
  *
  * @param rowsIn returns the rows of one table.
+ * @param currency see `currencyOfList`.
  */
-export async function* asSql(list: LostRowList, tables: readonly LostTable[], rowsIn: RowsIn): AsyncGenerator<string> {
+export async function* asSql(
+  list: LostRowList,
+  tables: readonly LostTable[],
+  rowsIn: RowsIn,
+  currency: string | null = null,
+): AsyncGenerator<string> {
   yield [
     `-- Rows that only ${inComment(list.node_name)} had. Read this file before you run it on main.`,
     '-- Lines that begin with -- do nothing: main has changed these rows too, or a person has to decide.',
@@ -45,7 +53,8 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
     `SET LOCAL proxpanel.request_key = '${RECOVERY_FILE_KEY}';`,
     '',
   ].join('\n');
-  for (const table of tables) {
+  for (const listed of tables) {
+    const table = lacksCurrency(listed) ? { ...listed, columns: [...listed.columns, CURRENCY] } : listed;
     const parentChecks = await parentChecksOf(list, table, rowsIn);
     const checks: Checks = (row, names) => [
       ...parentChecks(row.old ?? {}, names),
@@ -53,7 +62,8 @@ export async function* asSql(list: LostRowList, tables: readonly LostTable[], ro
       ...resellerChecks(list, row, names),
     ];
     for await (const rows of rowsIn(table)) {
-      if (rows.length > 0) yield `${rows.map((row) => statementFor(table, row, checks)).join('\n')}\n`;
+      if (rows.length > 0)
+        yield `${rows.map((row) => statementFor(table, withCurrency(row, currency), checks)).join('\n')}\n`;
     }
     if (table.created > 0) yield sequencesOf(table).join('');
   }
