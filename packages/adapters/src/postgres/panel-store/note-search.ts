@@ -4,18 +4,8 @@ import { escapeLike } from '../connections/escape-like.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { noteKey } from '../migrations/search-indexes.ts';
 import { allOf, anyOf, type Condition } from './conditions.ts';
+import { digitsInNote, inNameOtherwise, phoneNumberOf } from './phone-search.ts';
 import { containingByIndex, TRIGRAM } from './subscriber-search.ts';
-
-const PHONE_NUMBER = /^[+(]*\d[\d\s\p{Pd}./()]{5,}$/u;
-/** Without the country's and the area's code, which one of the two spellings may lack. */
-const LOCAL_DIGITS = 7;
-
-/** Returns what a note must contain, in any order. */
-function wordsOf(search: string): string[] {
-  if (!PHONE_NUMBER.test(search)) return search.split(/[\s,\u060c]+/).filter((word) => word !== '');
-  const digits = search.replaceAll(/\D/g, '');
-  return [/^\(?(?:\+|00)/.test(search) ? digits.slice(-LOCAL_DIGITS) : digits.replace(/^0/, '')];
-}
 
 /** The index's own expression, so that a word is normalised exactly like a note. A parameter replaces each placeholder. */
 function keyOfWord(word: string): RawBuilder<string> {
@@ -29,13 +19,21 @@ function keyOfWord(word: string): RawBuilder<string> {
 /** The index knows only letters and digits. */
 const isLongEnough = (word: string): boolean => (word.match(/(?!\u0640)[\p{L}\p{N}]/gu) ?? []).length >= TRIGRAM;
 
-/** null: every word is too short for the index. */
-function inNote(search: string): RawBuilder<SqlBool> | null {
-  // Before it is escaped, because a wide percent sign becomes an ordinary one.
-  const words = wordsOf(search.normalize('NFKC'));
+/** Matches the notes that contain all words, in any order. null: every word is too short for the index. */
+function inNote(words: readonly string[]): RawBuilder<SqlBool> | null {
   if (!words.some(isLongEnough)) return null;
   const key = sql.raw(noteKey('subscribers.note'));
   return allOf(words.map((word) => sql<SqlBool>`${key} LIKE '%' || ${keyOfWord(word)} || '%'`));
+}
+
+/** Matches notes, and names that are a phone number in another spelling. null: the search is too short. */
+function beyondPlainName(search: string): RawBuilder<SqlBool> | null {
+  // Before it is escaped, because a wide percent sign becomes an ordinary one.
+  const text = search.normalize('NFKC');
+  const number = phoneNumberOf(text);
+  if (number === null) return inNote(text.split(/[\s,\u060c]+/).filter((word) => word !== ''));
+  const matches = [inNote([digitsInNote(number)]), inNameOtherwise(search, number)].filter((match) => match !== null);
+  return matches.length === 0 ? null : anyOf(matches);
 }
 
 export interface NoteMatches {
@@ -54,7 +52,7 @@ export async function matchingNote(
   search: string,
   { scope, most }: { readonly scope: Condition; readonly most: number },
 ): Promise<NoteMatches | null> {
-  const match = inNote(search);
+  const match = beyondPlainName(search);
   if (match === null) return null;
   // MATERIALIZED hides the limit from the planner, which would otherwise hope to meet matches early in the table.
   const { rows } = await sql<{ ids: number[] }>`

@@ -37,7 +37,7 @@ export function beginningWith(search: string): RawBuilder<SqlBool> {
 }
 
 /** Matches names that contain the search text after their first letter. */
-function within(search: string): RawBuilder<SqlBool> {
+export function within(search: string): RawBuilder<SqlBool> {
   return sql<SqlBool>`${NAME_WITHOUT_FIRST} LIKE ${`%${literal(search)}%`}`;
 }
 
