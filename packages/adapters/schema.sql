@@ -1,4 +1,4 @@
--- The panel's database after the migration 0038_currency, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0040_shorter_rule, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -51,6 +51,7 @@ CREATE TABLE audit_log (
   entity_id text NOT NULL,
   changes jsonb NOT NULL,
   address text,
+  names jsonb,
   CONSTRAINT audit_log_pkey PRIMARY KEY (id)
 );
 CREATE INDEX audit_log_by_actor ON audit_log (actor COLLATE "C", at, id);
@@ -58,6 +59,9 @@ CREATE INDEX audit_log_by_entity ON audit_log (entity COLLATE "C", at, id);
 CREATE INDEX audit_log_by_name ON audit_log ("left"(lower(COALESCE((changes -> 'username'::text) ->> 0, (changes -> 'name'::text) ->> 0)), 100) COLLATE "C") WHERE ("left"(lower(COALESCE((changes -> 'username'::text) ->> 0, (changes -> 'name'::text) ->> 0)), 100) COLLATE "C") IS NOT NULL;
 CREATE INDEX audit_log_by_record ON audit_log ("left"(entity_id, 100) COLLATE "C");
 CREATE INDEX audit_log_by_time ON audit_log (at, id);
+CREATE TRIGGER panel_note_names BEFORE INSERT ON audit_log
+  FOR EACH ROW WHEN (new.names IS NULL AND (new.action <> ALL (ARRAY['give_up'::text, 'remove'::text, 'undelete'::text])))
+  EXECUTE FUNCTION panel_note_audit_names();
 
 CREATE TABLE bandwidth_rules (
   id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -894,7 +898,11 @@ CREATE VIEW radgroupreply AS
             bandwidth_rules.upload_kbps
            FROM bandwidth_rules
           WHERE bandwidth_rules.service_id = services.id AND bandwidth_rules.is_active AND (((( SELECT (now() AT TIME ZONE panel_time_zone())::time without time zone AS timezone)) >= bandwidth_rules.from_time) = ((( SELECT (now() AT TIME ZONE panel_time_zone())::time without time zone AS timezone)) < bandwidth_rules.to_time)) = (bandwidth_rules.from_time < bandwidth_rules.to_time)
-          ORDER BY bandwidth_rules.id
+          ORDER BY (bandwidth_rules.to_time - bandwidth_rules.from_time +
+                CASE
+                    WHEN bandwidth_rules.to_time < bandwidth_rules.from_time THEN '24:00:00'::interval
+                    ELSE '00:00:00'::interval
+                END), bandwidth_rules.id
          LIMIT 1) rule ON true
 UNION ALL
  SELECT services.id * 10 + 2 AS id,
@@ -1502,6 +1510,46 @@ AS $function$
     RETURN NEW;
   END $function$;
 
+CREATE FUNCTION panel_note_audit_names()
+ RETURNS trigger
+ LANGUAGE plpgsql
+ SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$
+  DECLARE
+    is_mass_change boolean := NEW.entity = 'subscriber' AND NEW.action IN ('import', 'bulk', 'undo');
+    kind text := CASE NEW.entity WHEN 'lost_row' THEN split_part(NEW.entity_id, ' ', 1) ELSE NEW.entity END;
+    own_id bigint := substring(NEW.entity_id FROM '^(?:[a-z_]+ )?([0-9]{1,15})$');
+    own_name text;
+  BEGIN
+    IF kind IN ('subscriber', 'subscribers') THEN
+      SELECT username INTO own_name FROM subscribers WHERE id = own_id;
+    ELSIF kind IN ('service', 'services') THEN
+      SELECT name INTO own_name FROM services WHERE id = own_id;
+    ELSIF kind IN ('bandwidth_rule', 'bandwidth_rules') THEN
+      SELECT name INTO own_name FROM bandwidth_rules WHERE id = own_id;
+    ELSIF kind IN ('nas', 'nas_devices') THEN
+      SELECT name INTO own_name FROM nas_devices WHERE id = own_id;
+    ELSIF kind IN ('user', 'users', 'reseller') THEN
+      SELECT username INTO own_name FROM users WHERE id = own_id;
+    ELSIF kind IN ('transaction', 'reseller_transactions') THEN
+      SELECT username INTO own_name FROM reseller_transactions AS paid JOIN users ON users.id = reseller_id WHERE paid.id = own_id;
+    END IF;
+    NEW.names := nullif(jsonb_strip_nulls(jsonb_build_object(
+      'entity', own_name,
+      'service_id', 
+      CASE WHEN is_mass_change OR NEW.changes ? 'service_id' THEN (
+        SELECT jsonb_object_agg(id, name) FROM services
+         WHERE true AND (is_mass_change OR id::text IN (NEW.changes -> 'service_id' ->> 0, NEW.changes -> 'service_id' ->> 1))) END,
+      'reseller_id', 
+      CASE WHEN is_mass_change OR NEW.changes ? 'reseller_id' THEN (
+        SELECT jsonb_object_agg(id, username) FROM users
+         WHERE role = 'reseller' AND (is_mass_change OR id::text IN (NEW.changes -> 'reseller_id' ->> 0, NEW.changes -> 'reseller_id' ->> 1))) END,
+      'currency', CASE WHEN NEW.changes ?| '{price_minor,amount_minor}' THEN panel_currency() END)), '{}');
+    RETURN NEW;
+  END $function$;
+REVOKE ALL ON FUNCTION panel_note_audit_names() FROM PUBLIC;
+
 CREATE FUNCTION panel_note_edit()
  RETURNS trigger
  LANGUAGE plpgsql
@@ -1945,7 +1993,7 @@ AS $function$
     SELECT download_kbps, upload_kbps FROM bandwidth_rules
      WHERE service_id = services.id AND is_active
        AND (((SELECT (now() AT TIME ZONE panel_time_zone())::time) >= from_time) = ((SELECT (now() AT TIME ZONE panel_time_zone())::time) < to_time)) = (from_time < to_time)
-     ORDER BY id LIMIT 1) AS rule ON true
+     ORDER BY to_time - from_time + CASE WHEN to_time < from_time THEN interval '24 hours' ELSE '0' END, id LIMIT 1) AS rule ON true
              WHERE subscriber_id = subscriber AND is_slowed);
   END $function$;
 

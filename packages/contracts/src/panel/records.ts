@@ -18,6 +18,8 @@ import { typedTimeSchema } from './typed-time.ts';
 export const pageQuerySchema = z.object({ cursor: cursorSchema.optional(), limit: pageLimitSchema });
 export type PageQuery = z.infer<typeof pageQuerySchema>;
 
+const namesByIdSchema = z.record(z.string(), z.string());
+
 /** One row for each action of an admin or a reseller. For a changed secret it has only the field's name, not the value. */
 export const auditEntrySchema = z.object({
   id: z.int(),
@@ -28,10 +30,15 @@ export const auditEntrySchema = z.object({
   action: z.string(),
   entity: z.string(),
   entity_id: z.string(),
-  /** The record's name; of an invoice its subscriber's, of a transaction its reseller's. null: unknown. Missing: an older panel. */
+  /** The record's name at that time; of an invoice its subscriber's, of a transaction its reseller's. null: unknown. Missing: an older panel. */
   entity_name: z.string().nullable().optional(),
   /** Maps each changed field to its old and new value: `[before, after]`. */
   changes: z.record(z.string(), z.unknown()),
+  names: z
+    .object({ service_id: namesByIdSchema.optional(), reseller_id: namesByIdSchema.optional() })
+    .optional()
+    .describe('The names that the ids in `changes` had at that time. Missing in entries from before version 2.3.0.'),
+  currency: z.string().optional().describe('The currency of the price or amount in `changes`, if it is known.'),
 });
 export type AuditEntry = z.infer<typeof auditEntrySchema>;
 export const auditPageReplySchema = pageOf(auditEntrySchema);

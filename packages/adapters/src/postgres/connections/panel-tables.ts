@@ -47,7 +47,7 @@ interface SubscribersTable {
   row_version: Generated<number>;
 }
 
-type AuditLogTable = Omit<TableOf<AuditEntry>, 'changes'> & {
+type AuditLogTable = Omit<TableOf<AuditEntry>, 'changes' | 'names' | 'currency'> & {
   changes: ColumnType<Record<string, unknown>, string, never>;
 };
 

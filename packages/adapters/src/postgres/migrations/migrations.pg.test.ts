@@ -108,6 +108,23 @@ test('a migration lets a running record end, and waits for no reader of the subs
   );
 });
 
+test('an update from 2.2.0 lets a running sign-in end', async () => {
+  await using old = await startPostgres();
+  await using connections = connect(old);
+  await migrateTo(connections, '0033_audit_indexes');
+  await connections.cluster.session(
+    async (signIn) => {
+      await signIn.query('BEGIN; SELECT FROM radgroupreply');
+      const migrated = migrate(connections, recordingLog());
+      await signIn.query(`
+      DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) LOOP PERFORM pg_sleep(0.01); END LOOP; END $$;
+      LOCK TABLE radius_settings IN ACCESS SHARE MODE NOWAIT; COMMIT`);
+      expect(await migrated).toBe('migrated');
+    },
+    { timeoutMs: 30_000 },
+  );
+});
+
 test('a time zone that was chosen before the migration counts as chosen', async () => {
   await using old = await startPostgres();
   await using connections = connect(old);

@@ -47,6 +47,8 @@ const frozen: Readonly<Record<string, string>> = {
   '0036_chosen_time_zone': 'eabe62aed4c49b226f036cd05f433bb4a686fb41a58987be3c23956771b6bb27',
   '0037_journal_passwords': '27fb625e3bb6d2f1c145de2b012362e32ff35a1319e0bf225a1c59b2cb934f8a',
   '0038_currency': 'b6c44edcabf761c9f682511a2071f28fac09668c90b4e3c14ffcfc33a521bfd5',
+  '0039_audit_names': 'c8940598e02fa55aed7b65358349c021c943a00711ac1a50d551b4c31b0dafd2',
+  '0040_shorter_rule': '8ba0be7f6e55fd6ad0c276de9aac66723dfd637db5cda2f2c32b6276ac12b000',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -10,6 +10,7 @@ import type { LogPort } from '@proxpanel/cluster/ports/ports';
 import type { Connections } from '../connections/connection.ts';
 import { sqlState } from '../connections/faults.ts';
 import { AMBIGUOUS_DATES } from './ambiguous-dates.ts';
+import { AUDIT_NAMES } from './audit-names.ts';
 import { COA } from './coa.ts';
 import { CURRENCY } from './currency.ts';
 import { FIXED_IP } from './fixed-ip.ts';
@@ -35,6 +36,7 @@ import { RESELLER_MOVES, SKIP_UNMOVED } from './reseller-moves.ts';
 import { RETENTION } from './retention.ts';
 import { AUDIT_INDEXES, INVOICE_INDEXES, NOTE_INDEX } from './search-indexes.ts';
 import { SESSION_SUBSCRIBERS } from './session-subscribers.ts';
+import { SHORTER_RULE } from './shorter-rule.ts';
 import { SUBSCRIBER_EDITS } from './subscriber-edits.ts';
 
 /** Time limit of one statement, which may index millions of rows, or wait for another process that migrates. */
@@ -49,6 +51,11 @@ const INDEXED_TABLES: Readonly<Record<string, string>> = {
   '0033_audit_indexes': 'audit_log',
 };
 const LARGE_TABLE_BYTES = 1_000_000;
+/**
+ * This migration locks a view, and earlier ones lock tables that a sign-in reads after that view. In one transaction they would
+ * deadlock with a sign-in, so the earlier ones are committed first.
+ */
+const LOCKS_VIEW = '0040_shorter_rule';
 /**
  * RADIUS queues behind a migration that waits for a lock, for example during a backup. So the migration gives up, and is tried again.
  * Autovacuum yields its lock after one second.
@@ -86,7 +93,9 @@ export async function migrate(
     for (;;) {
       const slow = await nextSlowMigration(pool);
       const quick = Object.entries(lockingAccountingFirst()).filter(([name]) => slow === undefined || name < slow[0]);
-      if (!(await runTogether(pool, quick))) return 'in_recovery';
+      for (const part of [quick.filter(([name]) => name < LOCKS_VIEW), quick]) {
+        if (!(await runTogether(pool, part))) return 'in_recovery';
+      }
       if (slow === undefined) return 'migrated';
       const signal = await beforeSlow();
       if (signal === null || !(await runUntilAborted(pool, connections.cluster, slow, signal))) return 'postponed';
@@ -496,5 +505,11 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0038_currency': {
     up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...CURRENCY),
+  },
+  '0039_audit_names': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...AUDIT_NAMES),
+  },
+  '0040_shorter_rule': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...SHORTER_RULE),
   },
 };

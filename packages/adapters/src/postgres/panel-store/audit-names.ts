@@ -1,4 +1,4 @@
-/** Links the audit log's ids with names. An entry has a name only if it set, changed or removed one. */
+/** Links the audit log's ids with names. An entry from before version 2.3.0 has a name only if it set, changed or removed one. */
 import { sql, type RawBuilder } from 'kysely';
 import { LOST_ROW, recordOfEntry, tableOfEntity, type AuditedRecord } from '@proxpanel/contracts/panel/audit-search';
 import { invoiceIdOf } from '@proxpanel/contracts/panel/invoice-search';
@@ -8,6 +8,11 @@ import { AUDIT_ID, AUDIT_NAME, INVOICE_NAME } from '../migrations/search-indexes
 
 type Db = DatabasePool['db'];
 type Entry = Pick<AuditEntry, 'action' | 'entity' | 'entity_id' | 'changes'>;
+
+/** A row of `audit_log`. `migrations/audit-names.ts` fills in `names`. */
+export type StoredEntry = Omit<AuditEntry, 'entity_name' | 'names' | 'currency'> & {
+  readonly names?: (AuditEntry['names'] & { readonly entity?: string; readonly currency?: string }) | null;
+};
 
 /** For each entity: its rows with `id` and `name`, and `key`, which is the name in lower case. */
 const NAMED_ROWS: Readonly<Record<string, string>> = {
@@ -73,18 +78,33 @@ async function readLoggedNames(db: Db, records: readonly AuditedRecord[]): Promi
   });
 }
 
-/** Adds the name that the entry has itself, or else the record's present name, or else the last one that the log knows. */
-export async function withNames<Row extends Entry>(
-  db: Db,
-  entries: readonly Row[],
-): Promise<(Row & { entity_name: string | null })[]> {
-  const unnamed = entries.filter((entry) => hasMainsId(entry) && ownNameOf(entry) === undefined).map(recordOfEntry);
+const nameThenOf = (entry: StoredEntry): string | undefined => ownNameOf(entry) ?? entry.names?.entity;
+
+/** Leaves out the names that this entry does not need: that of a large change has those of all services and resellers. */
+function meaningsOf({ changes, names }: StoredEntry): Pick<AuditEntry, 'names' | 'currency'> {
+  const used = (['service_id', 'reseller_id'] as const).flatMap((field) => {
+    const ids = new Set([changes[field]].flat().map(String));
+    const known = Object.entries(names?.[field] ?? {}).filter(([id]) => ids.has(id));
+    return known.length === 0 ? [] : [[field, Object.fromEntries(known)] as const];
+  });
+  const currency =
+    'amount_minor' in changes ? ([changes['currency']].flat().at(-1) ?? names?.currency) : names?.currency;
+  return {
+    ...(used.length === 0 ? {} : { names: Object.fromEntries(used) }),
+    ...(typeof currency === 'string' ? { currency } : {}),
+  };
+}
+
+/** Adds the name that the record had then, or else its present name, or else the last one that the log knows. */
+export async function withNames(db: Db, entries: readonly StoredEntry[]): Promise<AuditEntry[]> {
+  const unnamed = entries.filter((entry) => hasMainsId(entry) && nameThenOf(entry) === undefined).map(recordOfEntry);
   const present = new Map(await readPresentNames(db, unnamed));
   const gone = unnamed.filter((record) => !present.has(keyOf(record)) && tableOfEntity(record.entity) !== undefined);
   const names = new Map([...(await readLoggedNames(db, gone)), ...present]);
   return entries.map((entry) => {
+    const { names: _stored, ...columns } = entry;
     const known = hasMainsId(entry) ? names.get(keyOf(recordOfEntry(entry))) : undefined;
-    return { ...entry, entity_name: ownNameOf(entry) ?? known ?? null };
+    return { ...columns, entity_name: nameThenOf(entry) ?? known ?? null, ...meaningsOf(entry) };
   });
 }
 

@@ -8,11 +8,10 @@ import {
   type AuditFilters,
   type ListAuditQuery,
 } from '@proxpanel/contracts/panel/audit-search';
-import type { AuditEntry } from '@proxpanel/contracts/panel/records';
 import type { DatabasePool } from '../connections/pool.ts';
 import { hasJournal } from '../journal/journal-state.ts';
 import { AUDIT_ACTOR, AUDIT_ENTITY, AUDIT_ID, AUDIT_NAME } from '../migrations/search-indexes.ts';
-import { GIVE_UP, recordsNamed, spellingsOf, withNames } from './audit-names.ts';
+import { GIVE_UP, recordsNamed, spellingsOf, withNames, type StoredEntry } from './audit-names.ts';
 import { withinDays } from './business-calendar.ts';
 import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
 import { asAuditEntry, massChangesOf } from './mass-changes/subscriber-history.ts';
@@ -86,10 +85,10 @@ export function listAudit(panel: DatabasePool, query: ListAuditQuery): Promise<R
       const parts = alternatives.map(
         (each) => sql`(SELECT * FROM audit_log WHERE ${allOf([...shared, each, after])} ${newest})`,
       );
-      const found = sql<AuditEntry>`SELECT * FROM (${sql.join(parts, sql` UNION ALL `)}) AS entries ${newest}`;
+      const found = sql<StoredEntry>`SELECT * FROM (${sql.join(parts, sql` UNION ALL `)}) AS entries ${newest}`;
       const { rows: entries } = await found.execute(panel.db);
       if (!readsJournal) return entries;
-      const journalled = await sql<AuditEntry>`
+      const journalled = await sql<StoredEntry>`
         SELECT * FROM ${massChangesOf(subscriberIds)} AS entries WHERE ${allOf([...days, anyOf(alternatives), after])} ${newest}`.execute(
         panel.db,
       );

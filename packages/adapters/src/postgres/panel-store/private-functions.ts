@@ -15,6 +15,7 @@ const PRIVATE_FUNCTIONS = [
   'panel_journal_rows()',
   'panel_journal_update()',
   'panel_keep_postauth()',
+  'panel_note_audit_names()',
   'panel_note_edit()',
   'panel_note_inserts()',
   'panel_note_name()',

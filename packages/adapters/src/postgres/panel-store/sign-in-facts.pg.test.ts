@@ -64,6 +64,57 @@ test.each([
   expect((await explain()).speed).toMatchObject(speed);
 });
 
+/** Each rule has its hours before and after now. The long ones nearly always go over midnight. */
+test.each<[string, [before: number, after: number][], number]>([
+  [
+    'the shorter rule, although it is newer',
+    [
+      [4, 5],
+      [1, 2],
+    ],
+    2,
+  ],
+  [
+    'the shorter rule, if the other began long ago',
+    [
+      [22, 1],
+      [1, 21],
+    ],
+    2,
+  ],
+  [
+    'the shorter rule, if the other ends much later',
+    [
+      [1, 22],
+      [21, 1],
+    ],
+    2,
+  ],
+  [
+    'the older of two equally long rules',
+    [
+      [1, 2],
+      [2, 1],
+    ],
+    1,
+  ],
+])('RADIUS, the slow speed and the sign-in line take %s', async (_, hours, winner) => {
+  const [now] = await database.server.query<{ at: string }>('SELECT localtime(0)::text AS at');
+  for (const [index, [before, after]] of hours.entries()) {
+    await database.server.query(
+      `INSERT INTO bandwidth_rules (service_id, name, from_time, to_time, download_kbps, upload_kbps, is_active)
+       SELECT 1, $1::int, $4::time - $2 * interval '1 hour', $4::time + $3 * interval '1 hour', 90000, $1::int, true`,
+      [index + 1, before, after, now?.at],
+    );
+  }
+  const readRate = () =>
+    database.server.query("SELECT item_value FROM panel_sign_in('amina') WHERE item_attribute = 'Mikrotik-Rate-Limit'");
+  expect(await readRate()).toEqual([{ item_value: `${String(winner)}k/90000k` }]);
+  expect((await explain()).speed).toMatchObject({ reason: 'rule', rule_name: String(winner), upload_kbps: winner });
+  await database.server.query(`${USED}; UPDATE services SET daily_quota_bytes = 1`);
+  expect(await readRate()).toEqual([{ item_value: `${String(winner)}k/512k` }]);
+});
+
 test('a used-up quota lasts until the next day, or the next reset day', async () => {
   await database.server.query(`${USED}; UPDATE services SET daily_quota_bytes = 1, quota_reset_day = 17`);
   const [days] = await database.server.query(`

@@ -5,6 +5,7 @@ import type { SignInFacts } from '@proxpanel/panel/ports';
 import { unlessTableMissing } from '../connections/before-migration.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import { RULE_APPLIES } from '../migrations/radius-settings.ts';
+import { RULE_ORDER } from '../migrations/shorter-rule.ts';
 import { requireRow } from './audit.ts';
 
 type Db = DatabasePool['db'];
@@ -17,6 +18,7 @@ const NO_SERVICE: SignInSpeed = {
   slow_until: null,
 };
 
+/** The speed is that of RADIUS' own view, because in the tables of 2.2.0 the oldest rule applies, and not the shortest. */
 async function readSpeed(db: Db, id: number): Promise<SignInSpeed> {
   const { rows } = await sql<SignInSpeed>`
     SELECT reason, rule_name, rtrim(split_part(rate, '/', 2), 'k')::integer AS download_kbps,
@@ -25,11 +27,13 @@ async function readSpeed(db: Db, id: number): Promise<SignInSpeed> {
                         WHEN reason = 'monthly_quota' THEN began_on + interval '1 month'
                         ELSE (now() AT TIME ZONE panel_time_zone()) + interval '1 day' END, 'YYYY-MM-DD') AS slow_until
       FROM fup_states AS used JOIN services ON services.id = used.service_id
+      JOIN radgroupreply AS reply ON groupname = 'service-' || services.id AND attribute = 'Mikrotik-Rate-Limit'
       LEFT JOIN LATERAL (
-        SELECT name AS rule_name, download_kbps, upload_kbps FROM bandwidth_rules WHERE ${sql.raw(RULE_APPLIES)} ORDER BY id LIMIT 1) AS rule ON true
+        SELECT name AS rule_name FROM bandwidth_rules
+         WHERE ${sql.raw(RULE_APPLIES)} AND upload_kbps || 'k/' || download_kbps || 'k' = reply.value
+         ORDER BY ${sql.raw(RULE_ORDER)} LIMIT 1) AS rule ON true
      CROSS JOIN LATERAL (
-       SELECT coalesce(panel_slow_rate(subscriber_id), rule.upload_kbps || '/' || rule.download_kbps,
-                       services.upload_kbps || '/' || services.download_kbps) AS rate,
+       SELECT coalesce(panel_slow_rate(subscriber_id), reply.value) AS rate,
               CASE WHEN is_slowed AND period_bytes >= used.monthly_quota_bytes THEN 'monthly_quota'
                    WHEN is_slowed THEN 'daily_quota' WHEN rule_name IS NOT NULL THEN 'rule' ELSE 'service' END AS reason
        OFFSET 0) AS speed
