@@ -1,6 +1,7 @@
 /** Checks an uploaded image by its content, never by a name. Does not decode it. */
 import pLimit from 'p-limit';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import { IMAGE_TYPES, type Upload } from '@proxpanel/contracts/panel/uploads';
 import { fileOverLimit, startThread, type Thread, type ThreadLimits } from '../threads/start-thread.ts';
 import type { ImageReader } from './image-worker.ts';
@@ -15,8 +16,8 @@ const oneAtATime = pLimit(1);
 /**
  * Returns the image's type.
  *
- * @throws Fault NOT_AN_IMAGE when the type is not accepted, or is not the declared one, or the image has too many pixels;
- *   BODY_TOO_LARGE at a limit of the thread.
+ * @throws Fault NOT_AN_IMAGE when the type is not accepted, or is not the declared one, or the image is cut off or has
+ *   too many pixels; BODY_TOO_LARGE at a limit of the thread.
  */
 export function checkImage(bytes: Uint8Array, declaredType: string | null): Promise<Upload['media_type']> {
   return oneAtATime(() => {
@@ -44,6 +45,9 @@ async function check(
   }
   const size = await thread.call((reader) => reader.sizeOf(bytes));
   if (size === null) throw new Fault('NOT_AN_IMAGE', 'The file is damaged: it does not say how large the image is.');
+  if (!(await thread.call((reader) => reader.isComplete(bytes, type)))) {
+    throw new Fault('NOT_AN_IMAGE', say('The file is cut off. Save or download the image again.'));
+  }
   const { width, height } = size;
   if (width > 0 && height > 0 && Math.max(width, height) <= LONGEST_SIDE) return type;
   // A small file can become gigabytes in the browser of everybody who opens the sign-in page.

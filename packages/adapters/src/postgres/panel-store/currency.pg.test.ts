@@ -145,3 +145,12 @@ test("a payment that was only relabelled since a fork is no duplicate of an old 
   });
   expect(found).toEqual([String(id)]);
 });
+
+test('a currency that does not exist is refused as a new value, and saved if it is the stored one', async () => {
+  const refusal = { code: 'INVALID_REQUEST', details: { field: 'currency' } };
+  await expect(changeSettings({ currency: 'UDS' })).rejects.toMatchObject(refusal);
+  await server.query("UPDATE panel_settings SET currency = 'UDS'");
+  expect(await changeSettings({ currency: 'UDS', company_name: 'North' })).toMatchObject({
+    settings: { currency: 'UDS' },
+  });
+});

@@ -1,6 +1,7 @@
 /** The currency of invoices and payments (docs/panel.md#currencies). In the tables of 2.2.0, all rows have the company's. */
 import { sql, type RawBuilder } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
+import { say } from '@proxpanel/contracts/messages/say';
 import type { DatabasePool } from '../connections/pool.ts';
 import { AUDIT_ID } from '../migrations/search-indexes.ts';
 import type { Changing } from './audit.ts';
@@ -41,9 +42,19 @@ export function requireCurrency(expected: string | undefined, present: string | 
   if (expected === undefined || expected === present) return;
   throw new Fault(
     'ROW_CHANGED',
-    `The company's currency is now ${String(present)}, not ${expected}; nothing was saved. Check the amount.`,
-    { field: 'expected_currency' },
+    say('The company’s currency is now {present}, not {expected}. Nothing was saved. Check the amount.', {
+      present: String(present),
+      expected,
+    }),
+    { field: 'amount_minor' },
   );
+}
+
+/** @throws Fault INVALID_REQUEST. */
+export function requireKnownCurrency(code: string): void {
+  if (new Intl.DisplayNames('en', { type: 'currency', fallback: 'none' }).of(code) !== undefined) return;
+  const sentence = say('There is no currency {code}. Use its code from ISO 4217, such as USD or EUR.', { code });
+  throw new Fault('INVALID_REQUEST', sentence, { field: 'currency' });
 }
 
 /** @throws Fault VERSION_MISMATCH before the migration, which would give all rows the new currency. */

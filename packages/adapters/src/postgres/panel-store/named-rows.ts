@@ -34,12 +34,14 @@ interface Kind<Row> {
   readonly what: string;
   /** `name`: the name that the change would give to the row. */
   readonly refusals: (name: string) => Refusals;
+  /** Throws to refuse a saved row for values that do not fit each other. `before` is null for a new row. */
+  readonly check?: (row: Row, before: Row | null) => void;
 }
 
 /** For the faults, see the port. */
 export function createNamedRows<Row extends NamedRow>(
   panel: DatabasePool,
-  { schema, order, entity, what, refusals, ...kind }: Kind<Row>,
+  { schema, order, entity, what, refusals, check, ...kind }: Kind<Row>,
 ): NamedRowStore<Row, New, Change> {
   // To the compiler, every table is `services`, and `id` is its only column.
   const table = kind.table as 'services';
@@ -73,6 +75,7 @@ export function createNamedRows<Row extends NamedRow>(
           .returning(columns)
           .executeTakeFirstOrThrow()
           .catch(refused(values));
+        check?.(row as Row, null);
         await audit({ actor, action: 'create', entity, entityId: row.id, changes: withoutSecrets(values) });
         return row as Row;
       }),
@@ -86,6 +89,7 @@ export function createNamedRows<Row extends NamedRow>(
           .returning(columns)
           .executeTakeFirstOrThrow()
           .catch(refused(values));
+        check?.(row as Row, before);
         await audit({ actor, action: 'change', entity, entityId: id, changes: differences(before, values) });
         return row as Row;
       }),

@@ -131,3 +131,15 @@ test('of two NAS devices neither name nor address is the same, and the fault say
   await devices.remove(two.id, 0, 'ann');
   await expect(devices.find(two.id)).rejects.toMatchObject({ code: 'NOT_FOUND' });
 });
+
+test('a slow speed above the normal one is refused, unless both were stored so', async () => {
+  const refusal = (field: string) => ({ code: 'INVALID_REQUEST', details: { field } });
+  const tooFast = services.insert(service('Slow', { slow_upload_kbps: 2_001 }), 'ann');
+  await expect(tooFast).rejects.toMatchObject(refusal('slow_upload_kbps'));
+  const { id } = await services.insert(service('Slow', { slow_download_kbps: 10_000 }), 'ann');
+  const change = (values: object) => services.update(id, { row_version: 0, ...values }, 'ann');
+  await expect(change({ slow_download_kbps: 10_001 })).rejects.toMatchObject(refusal('slow_download_kbps'));
+  await expect(change({ download_kbps: 9_999 })).rejects.toMatchObject(refusal('download_kbps'));
+  await database.server.query('UPDATE services SET slow_download_kbps = 50000 WHERE id = $1', [id]);
+  expect(await change({ slow_download_kbps: 50_000, upload_kbps: 1 })).toMatchObject({ upload_kbps: 1 });
+});

@@ -2,7 +2,7 @@
 import { Fault } from '@proxpanel/contracts/fault';
 import type { SettingsStore } from '@proxpanel/panel/ports';
 import { withAuditRow, withPatientAuditRow, differences, requireSameVersion } from './audit.ts';
-import { relabel, requireOwnCurrencies } from './currency.ts';
+import { relabel, requireKnownCurrency, requireOwnCurrencies } from './currency.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 
 const SETTINGS = ['company_name', 'currency', 'support_contact', 'row_version'] as const;
@@ -25,8 +25,10 @@ export function createSettingsStore(panel: DatabasePool): SettingsStore {
         requireSameVersion('the settings', seen, before.row_version);
         const { currency = before.currency } = values;
         const isNewCurrency = currency !== before.currency;
-        if (isNewCurrency) await requireOwnCurrencies(change);
-        if (isRelabelling && !isNewCurrency) {
+        if (isNewCurrency) {
+          requireKnownCurrency(currency);
+          await requireOwnCurrencies(change);
+        } else if (isRelabelling) {
           throw new Fault('INVALID_REQUEST', 'To relabel, name the right currency.', { field: 'currency' });
         }
         const relabelled = isRelabelling ? await relabel(change, before.currency, currency) : {};
