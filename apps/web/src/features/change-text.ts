@@ -8,35 +8,36 @@ import { fieldWord, secretWord, valueWord } from './field-words.ts';
 const TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 
 /** Not ids or ports, which get no separators. */
-const COUNT = /(^|_)(value|limit|days|seconds|count|added|updated|rows_to_delete)$/;
+const COUNT = /(^|_)(value|limit|days|seconds|count|added|updated|rows_to_delete|invoices|payments)$/;
 
 const isEmpty = (value: unknown): boolean => value === null || value === undefined || value === '';
 
-export function valueText(field: string, value: unknown): string {
+/** Without a `currency`, an amount of money is a bare number. */
+export function valueText(field: string, value: unknown, currency = ''): string {
   if (field === 'expires_at' && value === null) return t`never`;
   if (isEmpty(value)) return t`nothing`;
   if (typeof value === 'boolean') return value ? t`yes` : t`no`;
+  // In an entry about an old main's row, an amount is a text.
+  if (field.endsWith('_minor') && Number.isFinite(Number(value))) return moneyText(Number(value), currency);
   if (typeof value === 'number') {
     if (field.endsWith('_kbps')) return speedText(value);
     if (field.endsWith('_bytes')) return bytesText(value);
     if (COUNT.test(field)) return countText(value);
-    // The entry does not say which currency the panel had then.
-    if (field.endsWith('_minor')) return moneyText(value, '');
   }
   if (typeof value !== 'string') return leftToRight(JSON.stringify(value));
   return TIME.test(value) ? dateTimeText(value) : (valueWord(field, value) ?? `“${typedText(value)}”`);
 }
 
 /** Returns one line for each changed field, with its old and new value if both are known. Secrets appear without values. */
-export function changeTexts(changes: Readonly<Record<string, unknown>>): string[] {
+export function changeTexts(changes: Readonly<Record<string, unknown>>, currency?: string): string[] {
   return Object.entries(changes)
     .filter(([, change]) => !isEmpty(change))
     .map(([field, change]) => {
       const name = fieldWord(field);
       if (Array.isArray(change) && change.length === 2)
-        return t`${name}: ${{ before: valueText(field, change[0]) }} → ${{ after: valueText(field, change[1]) }}`;
+        return t`${name}: ${{ before: valueText(field, change[0], currency) }} → ${{ after: valueText(field, change[1], currency) }}`;
       // For a secret, the value is only a word, such as "changed" or "set".
       const isSecret = change === 'changed' || change === 'set';
-      return t`${name}: ${{ value: isSecret ? secretWord(change) : valueText(field, change) }}`;
+      return t`${name}: ${{ value: isSecret ? secretWord(change) : valueText(field, change, currency) }}`;
     });
 }

@@ -7,6 +7,8 @@ export type ViewChange<View> = { [Name in keyof View]?: View[Name] | undefined }
 
 export interface ListAddress<View> {
   view: View;
+  /** The filters that `view` lacks because they are invalid, as `name=value`. Any change removes them. */
+  invalid: string[];
   change: (changed: ViewChange<View>) => void;
   /** They return to the first page when the view changes. */
   pages: CursorPages;
@@ -15,7 +17,10 @@ export interface ListAddress<View> {
 /** The schema of each parameter. */
 export type ViewShape<View> = { readonly [Name in keyof View]-?: z.ZodType<View[Name]> };
 
-/** An invalid parameter is ignored. The address has only what differs from `plain`. */
+/** These leave out no row, so an invalid one is replaced by its default. */
+const ORDER_AND_SIZE: ReadonlySet<string> = new Set(['sort', 'descending', 'limit']);
+
+/** The address has only what differs from `plain`. */
 export function useListAddress<View extends object>(shape: ViewShape<View>, plain: View): ListAddress<View> {
   const [address, changeAddress] = useAddress();
   const viewOf = (parameters: URLSearchParams): View => {
@@ -37,5 +42,9 @@ export function useListAddress<View extends object>(shape: ViewShape<View>, plai
   const change = (changed: ViewChange<View>): void => {
     changeAddress((now) => addressOf({ ...viewOf(now), ...changed }));
   };
-  return { view, change, pages: useCursorPages(JSON.stringify(view)) };
+  const invalid = [...address].flatMap(([name, text]) => {
+    const isFilter = text !== '' && Object.hasOwn(shape, name) && !ORDER_AND_SIZE.has(name);
+    return isFilter && !shape[name as keyof View].safeParse(text).success ? `${name}=${text}` : [];
+  });
+  return { view, invalid, change, pages: useCursorPages(JSON.stringify(view)) };
 }

@@ -3,6 +3,7 @@ import type { OpenRow, OpenTable } from '@proxpanel/contracts/cluster/row-decisi
 import { useCurrency } from '../../../api/panel-settings.ts';
 import { ownOrder } from '../../../stores/language.ts';
 import { countText, moneyText } from '../../../ui/format.ts';
+import { sumsText } from '../../money-sums.ts';
 import { thingsIn } from '../table-words.ts';
 import { actText } from './row-words.ts';
 
@@ -13,7 +14,8 @@ export function DroppedRows({ tables, oldName }: { tables: readonly OpenTable[];
 
 function DroppedTable({ table, oldName }: { table: OpenTable; oldName: string }) {
   const currency = useCurrency();
-  const { created, changed, deleted, renewed, changed_later: changedLater, amount_minor: sum } = table;
+  const { created, changed, deleted, renewed, changed_later: changedLater } = table;
+  const sums = [table, ...(table.other_sums ?? [])].filter((sum) => sum.amount_minor !== 0);
   const counts: [string, number][] = [
     [actText('created'), created],
     [t`Changed after their creation`, changedLater],
@@ -23,7 +25,7 @@ function DroppedTable({ table, oldName }: { table: OpenTable; oldName: string })
   ];
   const facts = [
     ...counts.filter(([, count]) => count > 0).map(([name, count]) => t`${name}: ${{ value: countText(count) }}`),
-    ...(sum === 0 ? [] : [t`${{ name: t`Sum` }}: ${{ value: moneyText(sum, currency) }}`]),
+    ...(sums.length === 0 ? [] : [t`${{ name: t`Sum` }}: ${{ value: sumsText(sums, currency) }}`]),
   ];
   const names = table.rows.flatMap((row) => (row.name === null ? [] : [rowText(row, row.name, currency)]));
   const more = created + changed + deleted - names.length;
@@ -46,12 +48,12 @@ function DroppedTable({ table, oldName }: { table: OpenTable; oldName: string })
 }
 
 function rowText(
-  { act, is_renewed: isRenewed, amount_minor: amount }: OpenRow,
+  { act, is_renewed: isRenewed, amount_minor: amount, currency }: OpenRow,
   name: string,
-  currency: string,
+  present: string,
 ): string {
   const remarks = [
-    ...(amount === undefined ? [] : [moneyText(amount, currency)]),
+    ...(amount === undefined ? [] : [moneyText(amount, currency ?? present)]),
     ...(isRenewed ? [t`renewed`] : { created: [], changed: [t`changed`], deleted: [t`deleted`] }[act]),
   ];
   return remarks.length === 0 ? ownOrder(name) : `${ownOrder(name)} (${remarks.join(', ')})`;

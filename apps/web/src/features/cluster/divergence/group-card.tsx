@@ -11,6 +11,7 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { dateTimeText, moneyText } from '../../../ui/format.ts';
 import { Pager, useCursorPages } from '../../../ui/pager.tsx';
 import { StepText } from '../../../ui/step.tsx';
+import { sumsText } from '../../money-sums.ts';
 import { RowProgress } from './add-all.tsx';
 import { moneyAnswers } from './decision-actions.ts';
 import { NoWayBack } from './list-notes.tsx';
@@ -52,10 +53,12 @@ export function GroupCard({ list, pairs, answer, main, children }: GroupCardProp
   const start = Number(pages.cursor ?? 0);
   const shown = pairs.slice(start, start + PAGE_ROWS);
   const isMoney = pairs[0]?.money !== undefined;
-  const sum = moneyText(
-    pairs.reduce((total, { money }) => total + (money?.amount_minor ?? 0), 0),
-    currency,
-  );
+  const sumOf = (side: 'old_currency' | 'main_currency'): string =>
+    sumsText(
+      pairs.flatMap(({ money }) => (money === undefined ? [] : { ...money, currency: money[side] })),
+      currency,
+    );
+  const [sum, mainsSum] = [sumOf('old_currency'), sumOf('main_currency')];
   const buttonFor = (choice: GroupAnswer['choice'], label: string): ReactNode => (
     <Button
       kind={isMoney ? 'plain' : 'primary'}
@@ -83,7 +86,13 @@ export function GroupCard({ list, pairs, answer, main, children }: GroupCardProp
         {isMoney ? <Pairs pairs={shown} servers={[list.node_name, main]} /> : <Names pairs={shown} />}
       </div>
       <Pager pages={pages} next={start + PAGE_ROWS < pairs.length ? String(start + PAGE_ROWS) : null} busy={false} />
-      {isMoney ? <p className="font-medium">{t`Sum on each server: ${sum}`}</p> : null}
+      {isMoney ? (
+        <p className="font-medium">
+          {sum === mainsSum
+            ? t`Sum on each server: ${sum}`
+            : t`The currencies differ. Sum on ${{ name: list.node_name }}: ${sum}. Sum on ${main}: ${mainsSum}.`}
+        </p>
+      ) : null}
       <NoWayBack list={list} />
       <ClickGuard subject={String(pairs.length)}>
         {buttonFor('already_there', isMoney ? moneyAnswers().same : t`They are the same`)}
@@ -106,6 +115,12 @@ function Names({ pairs }: { pairs: readonly Duplicate[] }) {
       ))}
     </ul>
   );
+}
+
+/** Has main's amount too if its currency is another one. */
+function amountsText(money: NonNullable<Duplicate['money']>, present: string): string {
+  const currencies = new Set([money.old_currency ?? present, money.main_currency ?? present]);
+  return [...currencies].map((currency) => moneyText(money.amount_minor, currency)).join(' / ');
 }
 
 function Pairs({ pairs, servers }: { pairs: readonly Duplicate[]; servers: readonly [string, string] }) {
@@ -137,7 +152,7 @@ function Pairs({ pairs, servers }: { pairs: readonly Duplicate[]; servers: reado
             <tr key={number}>
               <th scope="row" className="font-normal">
                 <span className="flex flex-wrap justify-between gap-x-2 sm:pe-3">
-                  <bdi>{name}</bdi> <bdi className="font-medium">{moneyText(money.amount_minor, currency)}</bdi>
+                  <bdi>{name}</bdi> <bdi className="font-medium">{amountsText(money, currency)}</bdi>
                 </span>
               </th>
               {entry(table, money.old_id, money.old_at)}

@@ -27,6 +27,10 @@ test('shows a reference by its name, or by its number if the name is not known',
   expect(wordsOf('subscribers', { ...omar, service_id: '9' }, omar)).toEqual(['Service: “Home 20” → no. 9']);
   const payment = { id: '3', reseller_id: '4', amount_minor: '5000' };
   expect(wordsOf('reseller_transactions', payment)).toEqual(['Reseller: “shop”', 'Amount: $50.00']);
+  expect(wordsOf('reseller_transactions', { ...payment, currency: 'EUR' })).toEqual([
+    'Reseller: “shop”',
+    'Amount: €50.00',
+  ]);
 });
 
 test('shows switches, numbers and times with an offset as such', () => {

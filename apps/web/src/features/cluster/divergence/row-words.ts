@@ -18,6 +18,7 @@ import { thingsIn } from '../table-words.ts';
 import { kindWords } from '../channel-words.ts';
 
 export interface RowWords {
+  /** For prices, and for rows that name no currency. */
   readonly currency: string;
   /** The names of the rows to which a column refers, by column and id. */
   readonly names: Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -150,7 +151,9 @@ export function cellText(row: RowValues, column: string, words: RowWords, field 
   const isNumber = /^-?\d{1,15}$/.test(text);
   if (isNumber && /(^|_)(value|limit|days|seconds|count)$/.test(field)) return countText(Number(text));
   if (isNumber && /(^|_)(id|kbps|bytes|minor|ports?|day)$/.test(field))
-    return field.endsWith('_minor') ? moneyText(Number(text), words.currency) : valueText(field, Number(text));
+    return field.endsWith('_minor')
+      ? moneyText(Number(text), row['currency'] ?? words.currency)
+      : valueText(field, Number(text));
   if (/(^|_)(day|date)$/.test(field) && /^\d{4}-\d\d-\d\d$/.test(text)) return dateText(`${text}T00:00`);
   const time = /_at$|_valid_from$/.test(field) || ZONED_TIME.test(text) ? isoTime(text) : null;
   return time === null ? valueText(field, text) : dateTimeText(time);
@@ -191,6 +194,8 @@ export function valuesOf(table: LostTable, { act, old, main, earlier }: LostRow,
       return t`${name}: ${{ before: cellText(before, column, words, field) }} → ${after}`;
     }
     const isTitle = row[column.endsWith('name') ? column : `${field}_name`] === title;
+    // An amount names its currency.
+    if (column === 'currency' && 'amount_minor' in row) return [];
     if (isTitle || (row[column] ?? '') === '') return [];
     return line(isSecret(row, column) ? secretWord('set') : after);
   });

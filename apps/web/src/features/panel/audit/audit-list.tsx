@@ -8,6 +8,7 @@ import { Button } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { isFiltered } from '../filters.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
+import { InvalidFilters } from '../../../ui/invalid-filters.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
@@ -69,7 +70,7 @@ function Deed({ entry }: { entry: AuditEntry }) {
 function SingleDeed({ entry, partOf }: { entry: AuditEntry; partOf: string | null }) {
   const { origin: oldMain, changes } = splitOrigin(entry);
   const origin = partOf ?? oldMain;
-  const texts = changeTexts(useNamesForIds(changes));
+  const texts = changeTexts(useNamesForIds(changes, entry.names), entry.currency);
   // Adding days is no renewal, so a part of a large change gets no everyday words, and shows its values.
   const { text, isComplete } = deedOf(partOf === null ? entry : { ...entry, changes: {} });
   const title = (
@@ -94,10 +95,11 @@ function SingleDeed({ entry, partOf }: { entry: AuditEntry; partOf: string | nul
 /** Shows the audit log: who did what and from where, newest first. Its filters are in the page's address. */
 export function AuditList() {
   const address = useAuditAddress();
-  const { view, change, pages } = address;
+  const { view, invalid, change, pages } = address;
   const { limit, ...filters } = view;
   const log = useApiQuery('listAudit', { query: { ...view, cursor: pages.cursor } });
   const rows = log.data?.rows ?? [];
+  if (invalid.length > 0) return <InvalidFilters invalid={invalid} onRemove={() => change({})} />;
   return (
     <Card title={t`Newest first`}>
       <div className="flex flex-col gap-4">

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { changePanelSettingsBodySchema } from '@proxpanel/contracts/panel/records';
 import { useState } from 'react';
+import { useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';
@@ -8,16 +9,20 @@ import { type SettingsRow } from '../../../api/panel-settings.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
-import { TextField } from '../../../ui/field.tsx';
+import { Choice, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { moneyText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
+
+const EXAMPLE_MINOR = 4_000;
 
 const wire = changePanelSettingsBodySchema.shape;
 const companySchema = z.object({
   company_name: wire.company_name.unwrap(),
   currency: z.string().trim().toUpperCase().pipe(wire.currency.unwrap()),
   support_contact: wire.support_contact.unwrap(),
+  former_amounts: z.enum(['keep', 'relabel']),
 });
 type CompanyValues = z.input<typeof companySchema>;
 
@@ -26,6 +31,7 @@ function valuesOf(row: SettingsRow | null): CompanyValues {
     company_name: row?.settings.company_name ?? '',
     currency: row?.settings.currency ?? '',
     support_contact: row?.settings.support_contact ?? '',
+    former_amounts: 'keep',
   };
 }
 
@@ -73,6 +79,15 @@ export function CompanyCard({ row }: { row: SettingsRow }) {
   );
 }
 
+type CompanyOutput = z.output<typeof companySchema>;
+
+/** A new currency always comes with `relabel`. So a main with 2.2.0, which would relabel all amounts, refuses it. */
+function save(seen: SettingsRow, { former_amounts: choice, ...values }: Partial<CompanyOutput>): Promise<SettingsRow> {
+  const isNewCurrency = values.currency !== undefined && values.currency !== seen.settings.currency;
+  const relabel = isNewCurrency ? { relabel: choice === 'relabel' } : {};
+  return call('changePanelSettings', { body: { ...values, ...relabel, row_version: seen.row_version } });
+}
+
 function CompanyDialog({ row, onClose }: { row: SettingsRow; onClose: () => void }) {
   const rowForm = useRowForm({
     row,
@@ -80,8 +95,8 @@ function CompanyDialog({ row, onClose }: { row: SettingsRow; onClose: () => void
     valuesOf,
     said,
     // `add` is never used, because the row of settings always exists.
-    add: (body) => call('changePanelSettings', { body: { ...body, row_version: row.row_version } }),
-    change: (seen, body) => call('changePanelSettings', { body: { ...body, row_version: seen.row_version } }),
+    add: (body) => save(row, body),
+    change: save,
     readNewer: () => call('readPanelSettings'),
     onSaved: () => {
       toast.success(t`The company is saved.`);
@@ -101,11 +116,44 @@ function CompanyDialog({ row, onClose }: { row: SettingsRow; onClose: () => void
       <TextField label={t`Company`} error={errors.company_name?.message} {...register('company_name')} />
       <TextField
         label={t`Currency`}
-        hint={t`Three letters (ISO 4217), such as EUR. Amounts keep their figures when it changes.`}
+        hint={t`Three letters (ISO 4217), such as EUR.`}
         error={errors.currency?.message}
         {...register('currency')}
       />
+      <FormerAmounts form={rowForm.form} former={(rowForm.row ?? row).settings.currency} />
       <TextField label={t`Support contact`} error={errors.support_contact?.message} {...register('support_contact')} />
     </FormDialog>
+  );
+}
+
+interface FormerAmountsProps {
+  form: UseFormReturn<CompanyValues, unknown, CompanyOutput>;
+  former: string;
+}
+
+/** Once another currency is typed, asks what becomes of the amounts in the former one. */
+function FormerAmounts({ form: { control, register }, former }: FormerAmountsProps) {
+  const next = companySchema.shape.currency.safeParse(useWatch({ control, name: 'currency' })).data;
+  if (next === undefined || next === former) return null;
+  const [before, after] = [moneyText(EXAMPLE_MINOR, former), moneyText(EXAMPLE_MINOR, next)];
+  return (
+    <fieldset className="flex flex-col gap-2">
+      <legend className="mb-2 text-sm font-medium">{t`Existing invoices and payments`}</legend>
+      <Choice
+        label={t`Keep them in ${former}`}
+        explanation={t`Only new ones are in ${next}. Totals and balances show each currency separately.`}
+        value="keep"
+        {...register('former_amounts')}
+      />
+      <Choice
+        label={t`Relabel them as ${next}`}
+        explanation={t`Only if ${former} was a wrong label. ${before} becomes ${after}, also on paid invoices.`}
+        value="relabel"
+        {...register('former_amounts')}
+      />
+      <p className="text-sm">
+        {t`The prices of services are not converted: ${before} becomes ${after}. Check them before the next invoice.`}
+      </p>
+    </fieldset>
   );
 }

@@ -1,15 +1,17 @@
 import { t } from '@lingui/core/macro';
-import { createTransactionBodySchema, type PanelSettings } from '@proxpanel/contracts/panel/records';
+import { createTransactionBodySchema } from '@proxpanel/contracts/panel/records';
 import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';
+import { useFormCurrency } from '../../../api/panel-settings.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { MONEY_DECIMALS } from '../../../ui/amounts.ts';
 import { Choice, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { moneyText } from '../../../ui/format.ts';
 import { typedAmount } from '../../../api/typed-fields.ts';
+import { balanceTexts } from './balance-texts.ts';
 
 const paymentSchema = z.object({
   kind: z.enum(['payment', 'charge']),
@@ -26,26 +28,29 @@ const empty: PaymentValues = { kind: 'payment', amount_minor: '', note: '' };
 
 interface PaymentDialogProps {
   reseller: Reseller;
-  currency: PanelSettings['currency'];
   onClose: () => void;
 }
 
 /** Records money that a reseller has paid or owes. */
-export function PaymentDialog({ reseller, currency, onClose }: PaymentDialogProps) {
+export function PaymentDialog({ reseller, onClose }: PaymentDialogProps) {
+  const { currency, send } = useFormCurrency();
   const rowForm = useNewRowForm({
     schema: paymentSchema,
     empty,
     add: ({ kind, amount_minor, note }) =>
-      call('createTransaction', {
-        body: {
-          reseller_id: reseller.id,
-          amount_minor: kind === 'payment' ? amount_minor : -amount_minor,
-          note,
-        },
-      }),
+      send((query) =>
+        call('createTransaction', {
+          query,
+          body: {
+            reseller_id: reseller.id,
+            amount_minor: kind === 'payment' ? amount_minor : -amount_minor,
+            note,
+          },
+        }),
+      ),
     onSaved: (saved) => {
       toast.success(
-        t`Recorded ${{ amount: moneyText(saved.amount_minor, currency) }} for ${{ name: reseller.username }}.`,
+        t`Recorded ${{ amount: moneyText(saved.amount_minor, saved.currency ?? currency) }} for ${{ name: reseller.username }}.`,
       );
       onClose();
     },
@@ -54,7 +59,7 @@ export function PaymentDialog({ reseller, currency, onClose }: PaymentDialogProp
   return (
     <FormDialog
       title={t`Record a payment of ${{ name: reseller.username }}`}
-      description={t`The balance is ${{ amount: moneyText(reseller.balance_minor, currency) }} now.`}
+      description={t`The balance is ${{ amount: balanceTexts(reseller).join(' · ') }} now.`}
       action={t`Record`}
       {...rowForm.dialog}
       onClose={onClose}

@@ -3,15 +3,15 @@ import type { Reseller } from '@proxpanel/contracts/panel/resellers';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useCurrency } from '../../../api/panel-settings.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Badge } from '../../../ui/badge.tsx';
 import { Card } from '../../../ui/card.tsx';
-import { countText, moneyText } from '../../../ui/format.ts';
+import { countText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
+import { balanceTexts } from './balance-texts.ts';
 import { PaymentDialog } from './payment-dialog.tsx';
 import { ResellerDialog } from './reseller-dialog.tsx';
 
@@ -21,7 +21,6 @@ type OpenDialog = { kind: 'edit'; reseller: Reseller | null } | { kind: 'payment
 export function ResellerList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const list = useApiQuery('listResellers');
-  const currency = useCurrency();
   const { reasons } = useWrites();
   const rows = list.data?.resellers ?? null;
   const close = (): void => {
@@ -47,30 +46,27 @@ export function ResellerList() {
       ) : rows.length === 0 ? (
         <p className="text-muted">{t`There is no reseller yet.`}</p>
       ) : (
-        <ResellerTable rows={rows} currency={currency} onOpen={setDialog} />
+        <ResellerTable rows={rows} onOpen={setDialog} />
       )}
       {dialog?.kind === 'edit' ? <ResellerDialog reseller={dialog.reseller} onClose={close} /> : null}
-      {dialog?.kind === 'payment' ? (
-        <PaymentDialog reseller={dialog.reseller} currency={currency} onClose={close} />
-      ) : null}
+      {dialog?.kind === 'payment' ? <PaymentDialog reseller={dialog.reseller} onClose={close} /> : null}
     </Card>
   );
 }
 
 interface ResellerTableProps {
   rows: readonly Reseller[];
-  currency: string;
   onOpen: (dialog: OpenDialog) => void;
 }
 
-function ResellerTable({ rows, currency, onOpen }: ResellerTableProps) {
+function ResellerTable({ rows, onOpen }: ResellerTableProps) {
   const { reasons, accountReasons } = useWrites();
   const columns: Column<Reseller>[] = [
     {
       key: 'username',
       title: t`User name`,
       cell: (row) => (
-        <span className="inline-flex flex-wrap items-center gap-1 font-medium break-all">
+        <span className="inline-flex flex-wrap items-center gap-1 font-medium wrap-anywhere">
           <bdi>{row.username}</bdi> {row.is_active ? null : <Badge tone="warn">{t`no sign-in`}</Badge>}
         </span>
       ),
@@ -88,7 +84,12 @@ function ResellerTable({ rows, currency, onOpen }: ResellerTableProps) {
         </Link>
       ),
     },
-    { key: 'balance', title: t`Balance`, alignEnd: true, cell: (row) => moneyText(row.balance_minor, currency) },
+    {
+      key: 'balance',
+      title: t`Balance`,
+      alignEnd: true,
+      cell: (row) => balanceTexts(row).map((text) => <div key={text}>{text}</div>),
+    },
     {
       key: 'actions',
       title: t`Actions`,

@@ -1,7 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { useCurrency } from '../../../api/panel-settings.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { Card } from '../../../ui/card.tsx';
 import { dateTimeText, moneyText } from '../../../ui/format.ts';
@@ -16,11 +15,19 @@ type Transaction = ReplyOf<'createTransaction'>;
 export function TransactionList() {
   const pages = useCursorPages('transactions');
   const list = useApiQuery('listTransactions', { query: { cursor: pages.cursor, limit: 25 } });
-  const currency = useCurrency();
   const columns: Column<Transaction>[] = [
     { key: 'at', title: t`When`, cell: ({ at }) => <time dateTime={at}>{dateTimeText(at)}</time> },
-    { key: 'reseller', title: t`Reseller`, cell: ({ reseller_name }) => <bdi>{reseller_name}</bdi> },
-    { key: 'amount', title: t`Amount`, alignEnd: true, cell: ({ amount_minor }) => moneyText(amount_minor, currency) },
+    {
+      key: 'reseller',
+      title: t`Reseller`,
+      cell: ({ reseller_name }) => <bdi className="wrap-anywhere">{reseller_name}</bdi>,
+    },
+    {
+      key: 'amount',
+      title: t`Amount`,
+      alignEnd: true,
+      cell: ({ amount_minor, currency = '' }) => moneyText(amount_minor, currency),
+    },
     { key: 'note', title: t`Note`, onlyWide: true, cell: ({ note }) => <bdi>{typedText(note)}</bdi> },
     { key: 'actor', title: t`By`, onlyWide: true, cell: ({ actor }) => <bdi>{actor}</bdi> },
   ];
