@@ -43,15 +43,25 @@ beforeEach(() => {
   reads('bandwidth-rules', () => ({ rules: [] }));
 });
 
-test('a new router with the defaults sends no field that an older main refuses', async () => {
+test.each([
+  ['a MikroTik router has it on', [], true],
+  ['another kind has it off', ['other'], false],
+  ['it follows the kind back', ['other', 'mikrotik'], true],
+  ['a choice stays', ['switch', 'other', 'mikrotik'], false],
+])('Disconnect and CoA of a new router: %s', async (_, steps, isOn) => {
   takes('post', 'nas', nas);
   const user = openPanel('/routers');
   await user.click(await screen.findByRole('button', { name: 'Add router' }));
   const typed = { Name: 'A', Address: '10.0.0.9', Secret: '12345678' };
   for (const [label, text] of Object.entries(typed)) await user.type(dialog().getByLabelText(label), text);
+  for (const step of steps) {
+    if (step === 'switch') await user.click(dialog().getByLabelText('Disconnect and CoA'));
+    else await user.selectOptions(dialog().getByLabelText('Type'), step);
+  }
   await user.click(dialog().getByRole('button', { name: 'Add router' }));
-  await screen.findByText('Added Tower 1.');
-  expect(bodies).toEqual([{ name: 'A', address: '10.0.0.9', secret: '12345678', type: 'mikrotik', ports: null }]);
+  await expect
+    .poll(() => bodies)
+    .toMatchObject([{ name: 'A', address: '10.0.0.9', secret: '12345678', coa_enabled: isOn }]);
 });
 
 test('the switch shows the router’s line, and the overrides are checked', async () => {

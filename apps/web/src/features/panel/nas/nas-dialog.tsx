@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { COA_DEFAULTS, createNasBodySchema, nasSchema, nasTypeSchema, type Nas } from '@proxpanel/contracts/panel/nas';
+import { useState } from 'react';
 import { useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
@@ -36,9 +37,10 @@ const newNasSchema = z.object({ ...shared, secret: secretSchema });
 const changedNasSchema = z.object({ ...shared, secret: unlessEmpty(secretSchema) });
 type NasValues = z.input<typeof newNasSchema>;
 type NasOutput = z.output<typeof changedNasSchema>;
+type NasForm = UseFormReturn<NasValues, unknown, NasOutput>;
 
 function valuesOf(nas: Nas | null): NasValues {
-  const coa = nas ?? COA_DEFAULTS;
+  const coa = nas ?? { ...COA_DEFAULTS, coa_enabled: true };
   return {
     name: nas?.name ?? '',
     address: nas?.address ?? '',
@@ -49,12 +51,6 @@ function valuesOf(nas: Nas | null): NasValues {
     coa_address: coa.coa_address ?? '',
     coa_port: String(coa.coa_port),
   };
-}
-
-/** Leaves out the defaults of Disconnect and CoA, because an older main refuses these fields. */
-function addNas({ secret = '', coa_enabled, coa_address, coa_port, ...body }: NasOutput): Promise<Nas> {
-  const isDefault = !coa_enabled && coa_address === null && coa_port === COA_DEFAULTS.coa_port;
-  return call('createNas', { body: { ...body, secret, ...(isDefault ? {} : { coa_enabled, coa_address, coa_port }) } });
 }
 
 function said(values: NasValues): [string, string][] {
@@ -78,7 +74,7 @@ export function NasDialog({ nas, onClose }: { nas: Nas | null; onClose: () => vo
     schema: (nas === null ? newNasSchema : changedNasSchema) as z.ZodType<NasOutput, NasValues>,
     valuesOf,
     said,
-    add: addNas,
+    add: ({ secret = '', ...body }) => call('createNas', { body: { ...body, secret } }),
     change: (row, body) =>
       call('changeNas', { params: { id: row.id }, body: { ...body, row_version: row.row_version } }),
     readNewer: readNas,
@@ -87,9 +83,14 @@ export function NasDialog({ nas, onClose }: { nas: Nas | null; onClose: () => vo
       onClose();
     },
   });
-  const { register, formState } = rowForm.form;
+  const { register, formState, getValues, setValue } = rowForm.form;
   const { errors } = formState;
   const isNew = rowForm.row === null;
+  const [isCoaChosen, setIsCoaChosen] = useState(!isNew);
+  // The recipe prepares only a MikroTik router for these requests.
+  const followType = (): void => {
+    if (!isCoaChosen) setValue('coa_enabled', getValues('type') === 'mikrotik');
+  };
   return (
     <FormDialog
       title={isNew ? t`Add a router` : t`Edit ${{ name: rowForm.row?.name ?? '' }}`}
@@ -106,7 +107,7 @@ export function NasDialog({ nas, onClose }: { nas: Nas | null; onClose: () => vo
         {...register('address')}
       />
       <div className="grid items-start gap-4 sm:grid-cols-2">
-        <TypeField form={rowForm.form} />
+        <TypeField form={rowForm.form} onChoose={followType} />
         <TextField
           label={t`Ports`}
           inputMode="numeric"
@@ -123,16 +124,26 @@ export function NasDialog({ nas, onClose }: { nas: Nas | null; onClose: () => vo
         error={errors.secret?.message}
         {...register('secret')}
       />
-      <CoaFields form={rowForm.form} />
+      <CoaFields
+        form={rowForm.form}
+        onSwitch={() => {
+          setIsCoaChosen(true);
+        }}
+      />
     </FormDialog>
   );
 }
 
-function TypeField({ form }: { form: UseFormReturn<NasValues, unknown, NasOutput> }) {
+function TypeField({ form, onChoose }: { form: NasForm; onChoose: () => void }) {
   const { register, control, formState } = form;
   const hint = useWatch({ control, name: 'type' }) === 'mikrotik' ? undefined : speedCaveat();
   return (
-    <SelectField label={t`Type`} hint={hint} error={formState.errors.type?.message} {...register('type')}>
+    <SelectField
+      label={t`Type`}
+      hint={hint}
+      error={formState.errors.type?.message}
+      {...register('type', { onChange: onChoose })}
+    >
       {nasTypeSchema.options.map((type) => (
         <option key={type} value={type}>
           {nasTypeWords()[type]}
@@ -142,7 +153,7 @@ function TypeField({ form }: { form: UseFormReturn<NasValues, unknown, NasOutput
   );
 }
 
-function CoaFields({ form }: { form: UseFormReturn<NasValues, unknown, NasOutput> }) {
+function CoaFields({ form, onSwitch }: { form: NasForm; onSwitch: () => void }) {
   const { register, control, formState } = form;
   const [isOn, type, address, typedPort] = useWatch({
     control,
@@ -155,7 +166,7 @@ function CoaFields({ form }: { form: UseFormReturn<NasValues, unknown, NasOutput
         label={t`Disconnect and CoA`}
         hint={t`Ends the sessions of disabled subscribers, and changes speeds at once. Otherwise changes apply from the next connection.`}
         error={formState.errors.coa_enabled?.message}
-        {...register('coa_enabled')}
+        {...register('coa_enabled', { onChange: onSwitch })}
       />
       <div className="grid items-start gap-4 sm:grid-cols-2">
         <TextField
