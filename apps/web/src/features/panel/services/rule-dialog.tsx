@@ -11,6 +11,7 @@ import { CheckField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { typedAmount } from '../../../api/typed-fields.ts';
 import { WhenSpeedsApply } from '../when-it-applies.tsx';
+import { OverlapNote } from './overlap-note.tsx';
 import { speedSentence } from './service-values.ts';
 
 const wire = bandwidthRuleSchema.shape;
@@ -100,6 +101,7 @@ export function RuleDialog({ service, rule, onClose }: RuleDialogProps) {
         />
       </div>
       <CheckField label={t`In force`} error={errors.is_active?.message} {...register('is_active')} />
+      <OverlapNote />
       <WhenSpeedsApply />
     </FormDialog>
   );

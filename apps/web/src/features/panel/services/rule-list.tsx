@@ -11,6 +11,7 @@ import { NotLoaded } from '../../../ui/loaded.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { WhenSpeedsApply } from '../when-it-applies.tsx';
 import type { OpenDialog } from './open-dialog.ts';
+import { OverlapNote } from './overlap-note.tsx';
 
 interface RuleListProps {
   services: readonly Service[];
@@ -36,7 +37,8 @@ export function RuleList({ services, onOpen }: RuleListProps) {
           ))}
         </ul>
       )}
-      <div className="mt-3">
+      <div className="mt-3 flex flex-col gap-1">
+        <OverlapNote />
         <WhenSpeedsApply />
       </div>
     </Card>
@@ -54,7 +56,7 @@ function RulesOfService({ service, rules, onOpen }: RulesOfServiceProps) {
   return (
     <li className="py-3 first:pt-0 last:pb-0">
       <div className="flex flex-wrap items-center justify-between gap-2">
-        <h3 className="font-medium">
+        <h3 className="font-medium wrap-anywhere">
           <bdi>{service.name}</bdi>
         </h3>
         <WriteButton
@@ -95,7 +97,7 @@ function RuleLine({
       <span dir="ltr" className="font-mono text-sm whitespace-nowrap">
         {rule.from_time}–{rule.to_time}
       </span>
-      <span className="min-w-48 flex-1 break-words">
+      <span className="min-w-48 flex-1 wrap-anywhere">
         <bdi>{rule.name}</bdi>: {speedText(rule.download_kbps)} / {speedText(rule.upload_kbps)}{' '}
         {rule.is_active ? null : <Badge>{t`off`}</Badge>}
       </span>
