@@ -11,7 +11,7 @@ import {
   subscriber,
   subscriberPage,
 } from '../testing/panel-fixtures.ts';
-import { openPanel, server, serveInTests, signedInAs } from '../testing/panel.tsx';
+import { openPanel, server, serveInTests, shownAddress, signedInAs } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -110,7 +110,7 @@ test('the palette opens an invoice by its number', async () => {
 });
 
 test('the filters in the address reach the invoices, their total and the export', async () => {
-  const user = openPanel('/invoices?status=open&from=2027-01-01&to=nonsense');
+  const user = openPanel('/invoices?status=open&from=2027-01-01');
   await screen.findByText(
     '1,204 found · Total: €50.00 · open: €20.00 · paid: €30.00 · cancelled and not counted: €9.00',
   );
@@ -121,6 +121,21 @@ test('the filters in the address reach the invoices, their total and the export'
   await user.type(screen.getByLabelText('Number'), 'x');
   await screen.findByText('An invoice number looks like INV-000042 or 42.');
   expect(asked['/api/invoices']).toEqual({ ...asked['/api/invoice-totals'], limit: '25' });
+  expect(screen.getByText('No invoice matches.')).toBeTruthy();
+  expect(screen.queryByRole('link', { name: /^INV-|^Export as CSV$/ })).toBeNull();
+});
+
+test.each([
+  ['/invoices?status=open', 'to=nonsense'],
+  ['/subscribers?sort=username', 'state=exipred'],
+  ['/audit-log?actor=sara', 'from=2027-02-30'],
+])('%s shows no rows with the invalid filter %s, until it is removed', async (address, filter) => {
+  const user = openPanel(`${address}&${filter}`);
+  expect((await screen.findByRole('alert')).textContent).toContain(filter);
+  expect(screen.queryByRole('table')).toBeNull();
+  await user.click(screen.getByRole('button', { name: 'Show the list without them' }));
+  await screen.findByRole('search');
+  expect(shownAddress()).toBe(address);
 });
 
 test('the audit log filters by person, record and dates', async () => {

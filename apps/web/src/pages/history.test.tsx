@@ -52,6 +52,8 @@ test('a failover is one row, which opens to its steps and its details', async ()
 
 test('filters stand in the address, are the server’s, and are in the exported file', async () => {
   const user = openPanel(`${address}?severity=nonsense&group=change_of_main`);
+  await screen.findByText('severity=nonsense');
+  await user.click(screen.getByRole('button', { name: 'Show the list without them' }));
   await screen.findByRole('button', { name: failover });
   expect(screen.queryByRole('button', { name: /karim paused/ })).toBeNull();
   await user.selectOptions(screen.getByRole('combobox', { name: 'Server' }), 'DC1 Primary');

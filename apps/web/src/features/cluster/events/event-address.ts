@@ -13,7 +13,7 @@ export type EventView = Omit<EventFilters, 'type' | Days> & { [Day in Days]?: st
 const shape = exportEventsQuerySchema.shape;
 const plainNames = ['group', 'severity', 'node', 'actor', 'q'] as const;
 
-/** Reads the filters from the address. Ignores each invalid part and keeps the others. */
+/** Reads the filters from the address. Leaves out each invalid one. */
 export function viewOf(address: URLSearchParams): EventView {
   const view: Record<string, unknown> = {};
   for (const name of plainNames) {
@@ -26,6 +26,15 @@ export function viewOf(address: URLSearchParams): EventView {
     if (day !== null && startOfDay(day) !== null) view[name] = day;
   }
   return view;
+}
+
+/** Returns the filters that `viewOf` leaves out, as `name=value`. */
+export function invalidIn(address: URLSearchParams): string[] {
+  const view = viewOf(address);
+  return [...plainNames, 'from', 'to'].flatMap((name) => {
+    const text = address.get(name) ?? '';
+    return text === '' || name in view ? [] : `${name}=${text}`;
+  });
 }
 
 export function addressOf(view: EventView): URLSearchParams {

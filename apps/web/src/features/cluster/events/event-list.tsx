@@ -8,11 +8,12 @@ import { notLoaded } from '../../../api/not-loaded.ts';
 import { sentenceOf } from '../../../api/errors.ts';
 import { Failure } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
+import { InvalidFilters } from '../../../ui/invalid-filters.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Skeleton, Skeletons, useSkeleton } from '../../../ui/skeleton.tsx';
 import { countText } from '../../../ui/format.ts';
 import { useAddress } from '../../../ui/use-address.ts';
-import { addressOf, chosenText, filtersOf, viewOf, type EventView } from './event-address.ts';
+import { addressOf, chosenText, filtersOf, invalidIn, viewOf, type EventView } from './event-address.ts';
 import { EventExport, EventFilters } from './event-filters.tsx';
 import { daysOf, rowsOf } from './timeline-rows.ts';
 import { Timeline } from './timeline.tsx';
@@ -44,6 +45,8 @@ export function EventList({ status }: { status: ClusterStatus }) {
   const change = (part: EventView): void => {
     changeAddress((now) => addressOf({ ...viewOf(now), ...part }));
   };
+  const invalid = invalidIn(address);
+  if (invalid.length > 0) return <InvalidFilters invalid={invalid} onRemove={() => change({})} />;
   return (
     <div ref={top} className="flex scroll-mt-4 flex-col gap-3">
       <div role="search" aria-label={t`Events`} className="flex flex-wrap gap-2 print:hidden">

@@ -8,6 +8,7 @@ import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card } from '../../../ui/card.tsx';
 import { ChoiceFilter, choicesOf, DayFilters, isFiltered, TextFilter, typedSearchSchema } from '../filters.tsx';
+import { InvalidFilters } from '../../../ui/invalid-filters.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { useListAddress, type ListAddress } from '../../../ui/use-list-address.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
@@ -31,8 +32,7 @@ const isMistyped = (number = ''): boolean => number.trim() !== '' && invoiceIdOf
 /** Lists the invoices that match the filters in the page's address, newest first. */
 export function InvoiceList() {
   const address = useListAddress<View>(SHAPE, {});
-  const { subscriber, ...typed } = address.view;
-  const filters = { ...typed, number: isMistyped(typed.number) ? undefined : typed.number };
+  const { subscriber, ...filters } = address.view;
   const subscriberId = rowIdOf(subscriber);
   const [isOpen, setIsOpen] = useState(false);
   const { reasons } = useWrites();
@@ -40,12 +40,14 @@ export function InvoiceList() {
     setIsOpen(false);
     address.change({ subscriber: undefined });
   };
+  if (address.invalid.length > 0)
+    return <InvalidFilters invalid={address.invalid} onRemove={() => address.change({})} />;
   return (
     <Card
       title={t`All invoices`}
       aside={
         <div className="flex flex-wrap gap-2">
-          <ExportLink filters={filters} />
+          {isMistyped(filters.number) ? null : <ExportLink filters={filters} />}
           <WriteButton
             kind="primary"
             reasons={reasons}
@@ -61,12 +63,16 @@ export function InvoiceList() {
       <div className="flex flex-col gap-4">
         {subscriberId === null ? null : <InvoiceFor id={subscriberId} onClose={close} />}
         <Filters {...address} />
-        <FoundInvoices
-          filters={filters}
-          pages={address.pages}
-          limit={PAGE_ROWS}
-          emptyText={isFiltered(filters) ? t`No invoice matches.` : t`There is no invoice yet.`}
-        />
+        {isMistyped(filters.number) ? (
+          <p className="text-sm text-muted">{t`No invoice matches.`}</p>
+        ) : (
+          <FoundInvoices
+            filters={filters}
+            pages={address.pages}
+            limit={PAGE_ROWS}
+            emptyText={isFiltered(filters) ? t`No invoice matches.` : t`There is no invoice yet.`}
+          />
+        )}
       </div>
       {isOpen ? <InvoiceDialog subscriber={null} onClose={close} /> : null}
     </Card>

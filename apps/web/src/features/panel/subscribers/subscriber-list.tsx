@@ -12,6 +12,7 @@ import { buttonClass } from '../../../ui/button.tsx';
 import { Card } from '../../../ui/card.tsx';
 import { isFiltered } from '../filters.tsx';
 import { countText, dateText, dateTimeText } from '../../../ui/format.ts';
+import { InvalidFilters } from '../../../ui/invalid-filters.tsx';
 import { NotLoaded } from '../../../ui/loaded.tsx';
 import { Pager } from '../../../ui/pager.tsx';
 import { Table, type Column } from '../../../ui/table.tsx';
@@ -29,12 +30,13 @@ import { SubscriberFilters } from './subscriber-filters.tsx';
 
 /** Lists all subscribers that match the filters, page by page. Filters and order are in the page's address. */
 export function SubscriberList() {
-  const { view, change, pages } = useSubscriberAddress();
+  const { view, invalid, change, pages } = useSubscriberAddress();
   const [edited, setEdited] = useState<Subscriber | 'new' | null>(null);
   const [bulkIds, setBulkIds] = useState<number[] | null>(null);
   const list = useApiQuery('listSubscribers', { query: queryOf(view, pages.cursor) });
   const selection = useSelection(filtersOf(view));
   const mayTick = useMe().data?.user.role !== 'viewer';
+  if (invalid.length > 0) return <InvalidFilters invalid={invalid} onRemove={() => change({})} />;
   return (
     <Card
       title={t`All subscribers`}
