@@ -2,7 +2,7 @@
  * Tests the other pages of the panel with two real servers: forms, two people who edit the same row, CSV export, and the
  * pages of a secondary.
  */
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { joinPair } from '@proxpanel/testbed/pair';
 import { expect, test, type Browser, type Locator, type Page } from 'playwright/test';
 import { expectAccessible } from './steps/accessible.ts';
@@ -237,4 +237,46 @@ test('an admin disables two subscribers at once, and undoes it', async ({ browse
   await expect(page.getByRole('row', { name: /^Bulk action/ })).toContainText('Undone on');
   await page.goBack();
   await expect(page.getByRole('cell', { name: SUBSCRIBER, exact: true })).toBeVisible();
+});
+
+test('on a phone, the buttons of routers, services and resellers with long names are in view', async ({ browser }) => {
+  const panel = await testbed().server('main').panel().signIn();
+  const name = 'x'.repeat(61);
+  await panel.expectOk(panel.post('/api/nas', { name, address: '2001:db8:1234:5678::/64', secret: 'a-long-secret' }));
+  await panel.expectOk(panel.post('/api/services', { name, download_kbps: 1, upload_kbps: 1 }));
+  await panel.expectOk(
+    panel.post('/api/resellers', { username: name, display_name: name, password: 'a-long-password' }),
+  );
+  const page = await openSignedIn(browser, 'main', '/');
+  await page.setViewportSize({ width: 360, height: 2_000 });
+  for (const path of ['/routers', '/services', '/resellers']) {
+    await page.goto(new URL(path, page.url()).href);
+    await expect(page.getByRole('button', { name: `Edit ${name}` })).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('a black and a white logo stand out in both themes, and one file can be chosen twice', async ({ browser }) => {
+  const page = await openSignedIn(browser, 'main', '/settings/branding');
+  const logo = card(page, 'Logo');
+  const grounds = { black: 'rgb(255, 255, 255)', white: 'rgb(17, 20, 26)' };
+  for (const [ink, ground] of Object.entries(grounds)) {
+    const drawn = await page.evaluate((fillStyle) => {
+      const canvas = document.createElement('canvas');
+      Object.assign(canvas.getContext('2d') ?? {}, { fillStyle });
+      canvas.getContext('2d')?.fillRect(50, 50, 200, 50);
+      return canvas.toDataURL().replace(/.*,/, '');
+    }, ink);
+    const path = test.info().outputPath(`${ink}.png`);
+    await writeFile(path, drawn, 'base64');
+    await logo.getByLabel('Choose an image for logo').setInputFiles(path);
+    await logo.getByRole('button', { name: 'Put it away' }).click();
+    await logo.getByLabel('Choose an image for logo').setInputFiles(path);
+    await expect(logo.getByRole('img', { name: /^Preview/ })).toBeVisible();
+    await logo.getByRole('button', { name: 'Upload Logo' }).click();
+    await expect(logo.getByRole('img', { name: /^Preview/ })).toBeHidden();
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme });
+      await expect(page.getByRole('banner').getByRole('img')).toHaveCSS('background-color', ground);
+    }
+  }
 });

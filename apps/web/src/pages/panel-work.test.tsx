@@ -197,6 +197,8 @@ test('a file that is no image is refused before it is sent, and by the server wh
   await user.click(card.getByRole('button', { name: 'Upload Logo' }));
   expect(await card.findByText('The content of this file is no PNG, JPEG or WebP image.')).toBeTruthy();
   expect(sent).toBe(1);
+  // A browser reports no change for the file that the input still has.
+  expect(choice).toHaveProperty('files.length', 0);
 });
 
 test('the logo takes the place of the name, also where one signs in, and the background says nothing', async () => {

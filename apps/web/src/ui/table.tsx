@@ -21,19 +21,27 @@ interface TableProps<Row> {
   columns: readonly Column<Row>[];
   rows: readonly Row[];
   rowKey: (row: Row) => string | number;
+  /** True: on a narrow screen, a row's cells stand one below the other. The first one is its heading, and the others have their titles. */
+  stacks?: boolean;
 }
 
 function cellClass<Row>({ onlyWide = false, alignEnd = false }: Column<Row>): string {
   return `${onlyWide ? 'hidden md:table-cell' : ''} ${alignEnd ? 'text-end' : 'text-start'} px-2 py-1.5 first:ps-0 last:pe-0`;
 }
 
+const STACKED_TABLE =
+  'max-lg:block max-lg:[&_thead]:sr-only max-lg:[&_tbody]:block max-lg:[&_tbody_tr]:block max-lg:[&_tbody_tr]:py-2';
+const STACKED_CELL =
+  'max-lg:flex max-lg:flex-wrap max-lg:items-baseline max-lg:gap-x-2 max-lg:px-0 max-lg:py-1 ' +
+  'max-lg:before:text-sm max-lg:before:text-muted max-lg:data-title:before:content-[attr(data-title)]';
+
 const signs = { ascending: '▲', descending: '▼', none: '' } as const;
 
 /** A table. If the screen is too narrow, the table scrolls, not the page. The padding keeps focus rings whole at the edges. */
-export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
+export function Table<Row>({ label, columns, rows, rowKey, stacks = false }: TableProps<Row>) {
   return (
     <div role="region" aria-label={label} tabIndex={0} className="relative -m-1 overflow-x-auto p-1">
-      <table className="w-full border-collapse text-start">
+      <table className={`w-full border-collapse text-start ${stacks ? STACKED_TABLE : ''}`}>
         <thead>
           <tr className="border-b border-line text-sm text-muted">
             {columns.map((column) => (
@@ -51,8 +59,12 @@ export function Table<Row>({ label, columns, rows, rowKey }: TableProps<Row>) {
         <tbody>
           {rows.map((row) => (
             <tr key={rowKey(row)} className="border-b border-line last:border-0 hover:bg-sunken/50">
-              {columns.map((column) => (
-                <td key={column.key} className={cellClass(column)}>
+              {columns.map((column, index) => (
+                <td
+                  key={column.key}
+                  data-title={stacks && index > 0 && column.hideTitle !== true ? column.title : undefined}
+                  className={`${cellClass(column)} ${stacks ? STACKED_CELL : ''}`}
+                >
                   {column.cell(row)}
                 </td>
               ))}

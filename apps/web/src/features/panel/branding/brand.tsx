@@ -1,16 +1,11 @@
 import { useImage, imageAddress } from '../../../api/uploads.ts';
+import { Logo } from './logo.tsx';
 
 /** Shows the logo. If there is none, shows the name. */
 export function Brand({ name }: { name: string }) {
   const logo = useImage('logo');
   if (logo === null) return <bdi>{name}</bdi>;
-  return (
-    <img
-      src={imageAddress(logo)}
-      alt={name}
-      className="max-h-12 max-w-full object-contain object-left rtl:object-right"
-    />
-  );
+  return <Logo src={imageAddress(logo)} alt={name} className="max-h-12" />;
 }
 
 /** The image behind the sign-in form. It is only decoration, so screen readers skip it. */

@@ -15,6 +15,7 @@ import { bytesText, dateTimeText } from '../../../ui/format.ts';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { acceptedTypes, limitsText, previewOf, refusalOf } from './image-file.ts';
+import { Logo } from './logo.tsx';
 
 interface ImageCardProps {
   kind: UploadKind;
@@ -27,7 +28,7 @@ interface Chosen {
   preview: string;
 }
 
-const IMAGE_CLASS = 'max-h-40 max-w-full rounded-md border border-line bg-sunken object-contain';
+const IMAGE_CLASS = 'max-h-40 border border-line';
 
 /** Shows one image. An admin can upload another one, after a preview, or remove it. */
 export function ImageCard({ kind, title, explanation }: ImageCardProps) {
@@ -103,7 +104,7 @@ function Present({ image, title }: { image: Upload | null; title: string }) {
   if (image === null) return <p>{t`There is none.`}</p>;
   return (
     <figure className="flex flex-col items-start gap-1">
-      <img src={imageAddress(image)} alt={t`${title} as it is now`} className={IMAGE_CLASS} />
+      <Logo src={imageAddress(image)} alt={t`${title} as it is now`} className={IMAGE_CLASS} />
       <figcaption className="text-sm text-muted">
         {t`${{ size: bytesText(image.size_bytes) }}, uploaded ${{ time: dateTimeText(image.uploaded_at) }}`}
       </figcaption>
@@ -114,7 +115,7 @@ function Present({ image, title }: { image: Upload | null; title: string }) {
 function Preview({ chosen: { file, preview } }: { chosen: Chosen }) {
   return (
     <figure className="flex flex-col items-start gap-1">
-      <img src={preview} alt={t`Preview of ${{ name: leftToRight(file.name) }}`} className={IMAGE_CLASS} />
+      <Logo src={preview} alt={t`Preview of ${{ name: leftToRight(file.name) }}`} className={IMAGE_CLASS} />
       <figcaption className="text-sm break-all text-muted">
         {t`${{ name: leftToRight(file.name) }}, ${{ size: bytesText(file.size) }}; not uploaded yet`}
       </figcaption>
@@ -158,6 +159,8 @@ function FileChoice({ label, isShut, onChoose }: FileChoiceProps) {
           choose(input.files?.[0] ?? null).catch((error: unknown) => {
             setRefusal(error instanceof Error ? error.message : String(error));
           });
+          // Otherwise the browser would ignore the same file when it is chosen again.
+          input.value = '';
         }}
       />
       <label

@@ -136,27 +136,27 @@ function NasTable({ rows, targets, onOpen }: NasTableProps) {
   const { reasons } = useWrites();
   const heard = useHeardRouters().data;
   const columns: Column<Nas>[] = [
-    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium break-words">{name}</bdi> },
+    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium wrap-anywhere">{name}</bdi> },
     {
       key: 'address',
       title: t`Address`,
       cell: ({ address }) => (
-        <span dir="ltr" className="font-mono text-sm">
+        <span dir="ltr" className="font-mono text-sm wrap-anywhere lg:inline-block lg:min-w-32">
           {address}
         </span>
       ),
     },
     { key: 'coa', title: t`Disconnect and CoA`, cell: (nas) => <RouterCoa nas={nas} targets={targets} /> },
     { key: 'heard', title: t`Last heard by`, cell: ({ id }) => <LastHeard servers={heard?.get(id)} /> },
-    { key: 'type', title: t`Type`, onlyWide: true, cell: ({ type }) => <RouterType type={type} /> },
-    { key: 'ports', title: t`Ports`, onlyWide: true, alignEnd: true, cell: ({ ports }) => ports ?? '–' },
+    { key: 'type', title: t`Type`, cell: ({ type }) => <RouterType type={type} /> },
+    { key: 'ports', title: t`Ports`, alignEnd: true, cell: ({ ports }) => ports ?? '–' },
     {
       key: 'actions',
       title: t`Actions`,
       hideTitle: true,
       alignEnd: true,
       cell: (nas) => (
-        <span className="inline-flex flex-wrap justify-end gap-1 xl:flex-nowrap">
+        <span className="inline-flex flex-wrap gap-1 lg:justify-end xl:flex-nowrap">
           <Button
             compact
             onClick={() => {
@@ -187,5 +187,5 @@ function NasTable({ rows, targets, onOpen }: NasTableProps) {
       ),
     },
   ];
-  return <Table label={t`Routers`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
+  return <Table stacks label={t`Routers`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
 }

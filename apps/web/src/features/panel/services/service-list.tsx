@@ -79,7 +79,7 @@ function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dia
   const currency = useCurrency();
   const { reasons } = useWrites();
   const columns: Column<Service>[] = [
-    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium break-words">{name}</bdi> },
+    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium wrap-anywhere">{name}</bdi> },
     {
       key: 'speed',
       title: t`Down / up`,
@@ -93,19 +93,18 @@ function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dia
     {
       key: 'quota',
       title: t`Quota by day / by month`,
-      onlyWide: true,
       cell: (row) => `${quotaText(row.daily_quota_bytes)} / ${quotaText(row.monthly_quota_bytes)}`,
     },
     { key: 'price', title: t`Price`, alignEnd: true, cell: ({ price_minor }) => moneyText(price_minor, currency) },
-    { key: 'validity', title: t`Valid for`, onlyWide: true, cell: validityText },
-    { key: 'pool', title: t`Pool`, onlyWide: true, cell: ({ pool }) => (pool === '' ? '–' : <bdi>{pool}</bdi>) },
+    { key: 'validity', title: t`Valid for`, cell: validityText },
+    { key: 'pool', title: t`Pool`, cell: ({ pool }) => (pool === '' ? '–' : <bdi>{pool}</bdi>) },
     {
       key: 'actions',
       title: t`Actions`,
       hideTitle: true,
       alignEnd: true,
       cell: (service) => (
-        <span className="inline-flex flex-wrap justify-end gap-1 md:flex-nowrap">
+        <span className="inline-flex gap-1">
           <WriteButton
             compact
             reasons={reasons}
@@ -128,5 +127,5 @@ function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dia
       ),
     },
   ];
-  return <Table label={t`Services`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
+  return <Table stacks label={t`Services`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
 }
