@@ -45,12 +45,12 @@ async function check(
   }
   const size = await thread.call((reader) => reader.sizeOf(bytes));
   if (size === null) throw new Fault('NOT_AN_IMAGE', 'The file is damaged: it does not say how large the image is.');
-  if (!(await thread.call((reader) => reader.isComplete(bytes, type)))) {
-    throw new Fault('NOT_AN_IMAGE', say('The file is cut off. Save or download the image again.'));
-  }
   const { width, height } = size;
-  if (width > 0 && height > 0 && Math.max(width, height) <= LONGEST_SIDE) return type;
   // A small file can become gigabytes in the browser of everybody who opens the sign-in page.
-  const longest = String(LONGEST_SIDE);
-  throw new Fault('NOT_AN_IMAGE', `The image may have at most ${longest} × ${longest} pixels.`);
+  if (!(width > 0 && height > 0 && Math.max(width, height) <= LONGEST_SIDE)) {
+    const longest = String(LONGEST_SIDE);
+    throw new Fault('NOT_AN_IMAGE', `The image may have at most ${longest} × ${longest} pixels.`);
+  }
+  if (await thread.call((reader) => reader.isComplete(bytes, type))) return type;
+  throw new Fault('NOT_AN_IMAGE', say('The file is cut off. Save or download the image again.'));
 }
