@@ -146,6 +146,22 @@ test("a payment that was only relabelled since a fork is no duplicate of an old 
   expect(found).toEqual([String(id)]);
 });
 
+test('an invoice that is saved during a relabelling gets the right label too', async () => {
+  await connections.cluster.session(
+    async (billing) => {
+      await billing.query("BEGIN; INSERT INTO invoices (subscriber_name, amount_minor) VALUES ('late', 1)");
+      const relabelled = changeSettings({ currency: 'SYP', relabel: true });
+      await billing.query(`
+        DO $$ BEGIN WHILE NOT EXISTS (SELECT FROM pg_locks WHERE NOT granted) LOOP PERFORM pg_sleep(0.01); END LOOP; END $$; COMMIT`);
+      await relabelled;
+    },
+    { timeoutMs: 30_000 },
+  );
+  expect(await server.query("SELECT currency FROM invoices WHERE subscriber_name = 'late'")).toEqual([
+    { currency: 'SYP' },
+  ]);
+});
+
 test('a currency that does not exist is refused as a new value, and saved if it is the stored one', async () => {
   const refusal = { code: 'INVALID_REQUEST', details: { field: 'currency' } };
   await expect(changeSettings({ currency: 'UDS' })).rejects.toMatchObject(refusal);

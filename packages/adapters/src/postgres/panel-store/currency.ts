@@ -81,11 +81,13 @@ export async function relabel(
   from: string,
   to: string,
 ): Promise<{ relabelled_invoices: number; relabelled_payments: number }> {
-  // An insert that ran meanwhile would still get the wrong label.
+  const invoices = await relabelTable(change, 'invoices', from, to);
+  const payments = await relabelTable(change, 'reseller_transactions', from, to);
+  // That may take minutes, in which new rows get the wrong label. Inserts wait only for the pass that corrects these.
   await sql`LOCK TABLE invoices, reseller_transactions IN SHARE ROW EXCLUSIVE MODE`.execute(change);
   return {
-    relabelled_invoices: await relabelTable(change, 'invoices', from, to),
-    relabelled_payments: await relabelTable(change, 'reseller_transactions', from, to),
+    relabelled_invoices: invoices + (await relabelTable(change, 'invoices', from, to)),
+    relabelled_payments: payments + (await relabelTable(change, 'reseller_transactions', from, to)),
   };
 }
 
