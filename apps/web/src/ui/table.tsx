@@ -21,7 +21,7 @@ interface TableProps<Row> {
   columns: readonly Column<Row>[];
   rows: readonly Row[];
   rowKey: (row: Row) => string | number;
-  /** True: on a narrow screen, a row's cells stand one below the other. The first one is its heading, and the others have their titles. */
+  /** True: where the table is narrow, a row's cells stand one below the other. The first one is its heading, and the others have their titles. */
   stacks?: boolean;
 }
 
@@ -30,17 +30,22 @@ function cellClass<Row>({ onlyWide = false, alignEnd = false }: Column<Row>): st
 }
 
 const STACKED_TABLE =
-  'max-lg:block max-lg:[&_thead]:sr-only max-lg:[&_tbody]:block max-lg:[&_tbody_tr]:block max-lg:[&_tbody_tr]:py-2';
+  '@max-3xl:block @max-3xl:[&_thead]:sr-only @max-3xl:[&_tbody]:block @max-3xl:[&_tbody_tr]:block @max-3xl:[&_tbody_tr]:py-2';
 const STACKED_CELL =
-  'max-lg:flex max-lg:flex-wrap max-lg:items-baseline max-lg:gap-x-2 max-lg:px-0 max-lg:py-1 ' +
-  'max-lg:before:text-sm max-lg:before:text-muted max-lg:data-title:before:content-[attr(data-title)]';
+  '@max-3xl:flex @max-3xl:flex-wrap @max-3xl:items-baseline @max-3xl:gap-x-2 @max-3xl:px-0 @max-3xl:py-1 ' +
+  '@max-3xl:data-title:before:text-sm @max-3xl:data-title:before:text-muted @max-3xl:data-title:before:content-[attr(data-title)]';
 
 const signs = { ascending: '▲', descending: '▼', none: '' } as const;
 
 /** A table. If the screen is too narrow, the table scrolls, not the page. The padding keeps focus rings whole at the edges. */
 export function Table<Row>({ label, columns, rows, rowKey, stacks = false }: TableProps<Row>) {
   return (
-    <div role="region" aria-label={label} tabIndex={0} className="relative -m-1 overflow-x-auto p-1">
+    <div
+      role="region"
+      aria-label={label}
+      tabIndex={0}
+      className={`relative -m-1 overflow-x-auto p-1 ${stacks ? '@container' : ''}`}
+    >
       <table className={`w-full border-collapse text-start ${stacks ? STACKED_TABLE : ''}`}>
         <thead>
           <tr className="border-b border-line text-sm text-muted">

@@ -5,7 +5,7 @@ import { Logo } from './logo.tsx';
 export function Brand({ name }: { name: string }) {
   const logo = useImage('logo');
   if (logo === null) return <bdi>{name}</bdi>;
-  return <Logo src={imageAddress(logo)} alt={name} className="max-h-12" />;
+  return <Logo src={imageAddress(logo)} alt={name} className="max-h-12 max-w-full" />;
 }
 
 /** The image behind the sign-in form. It is only decoration, so screen readers skip it. */

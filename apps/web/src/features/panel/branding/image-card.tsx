@@ -28,7 +28,7 @@ interface Chosen {
   preview: string;
 }
 
-const IMAGE_CLASS = 'max-h-40 border border-line';
+const IMAGE_CLASS = 'max-h-40 max-w-full border border-line';
 
 /** Shows one image. An admin can upload another one, after a preview, or remove it. */
 export function ImageCard({ kind, title, explanation }: ImageCardProps) {

@@ -25,7 +25,7 @@ export function Logo({ src, alt, className }: { src: string; alt: string; classN
       src={src}
       alt={alt}
       data-theme={ground}
-      className={`max-w-full rounded-md bg-surface object-contain p-1 ${className}`}
+      className={`rounded-md bg-surface object-contain p-1 ${className}`}
       onLoad={({ currentTarget }) => {
         setGround(needsDarkGround(currentTarget) ? 'dark' : 'light');
       }}

@@ -136,12 +136,16 @@ function NasTable({ rows, targets, onOpen }: NasTableProps) {
   const { reasons } = useWrites();
   const heard = useHeardRouters().data;
   const columns: Column<Nas>[] = [
-    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium wrap-anywhere">{name}</bdi> },
+    {
+      key: 'name',
+      title: t`Name`,
+      cell: ({ name }) => <bdi className="inline-block @3xl:min-w-24 font-medium wrap-anywhere">{name}</bdi>,
+    },
     {
       key: 'address',
       title: t`Address`,
       cell: ({ address }) => (
-        <span dir="ltr" className="font-mono text-sm wrap-anywhere lg:inline-block lg:min-w-32">
+        <span dir="ltr" className="font-mono text-sm inline-block @3xl:min-w-32 wrap-anywhere">
           {address}
         </span>
       ),
@@ -156,7 +160,7 @@ function NasTable({ rows, targets, onOpen }: NasTableProps) {
       hideTitle: true,
       alignEnd: true,
       cell: (nas) => (
-        <span className="inline-flex flex-wrap gap-1 lg:justify-end xl:flex-nowrap">
+        <span className="inline-flex flex-wrap gap-1 @3xl:justify-end xl:flex-nowrap">
           <Button
             compact
             onClick={() => {

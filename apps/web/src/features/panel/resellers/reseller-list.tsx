@@ -71,11 +71,10 @@ function ResellerTable({ rows, onOpen }: ResellerTableProps) {
         </span>
       ),
     },
-    { key: 'name', title: t`Name`, onlyWide: true, cell: (row) => <bdi>{row.display_name}</bdi> },
+    { key: 'name', title: t`Name`, cell: (row) => <bdi className="wrap-anywhere">{row.display_name}</bdi> },
     {
       key: 'subscribers',
       title: t`Subscribers`,
-      onlyWide: true,
       alignEnd: true,
       cell: (row) => (
         <Link className="text-accent underline" to={`/subscribers?reseller_id=${String(row.id)}`}>
@@ -88,7 +87,13 @@ function ResellerTable({ rows, onOpen }: ResellerTableProps) {
       key: 'balance',
       title: t`Balance`,
       alignEnd: true,
-      cell: (row) => balanceTexts(row).map((text) => <div key={text}>{text}</div>),
+      cell: (row) => (
+        <div>
+          {balanceTexts(row).map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </div>
+      ),
     },
     {
       key: 'actions',
@@ -96,7 +101,7 @@ function ResellerTable({ rows, onOpen }: ResellerTableProps) {
       hideTitle: true,
       alignEnd: true,
       cell: (reseller) => (
-        <span className="inline-flex flex-wrap justify-end gap-1 md:flex-nowrap">
+        <span className="inline-flex gap-1">
           <WriteButton
             compact
             reasons={reasons}
@@ -119,5 +124,5 @@ function ResellerTable({ rows, onOpen }: ResellerTableProps) {
       ),
     },
   ];
-  return <Table label={t`Resellers`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
+  return <Table stacks label={t`Resellers`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
 }

@@ -79,7 +79,11 @@ function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dia
   const currency = useCurrency();
   const { reasons } = useWrites();
   const columns: Column<Service>[] = [
-    { key: 'name', title: t`Name`, cell: ({ name }) => <bdi className="font-medium wrap-anywhere">{name}</bdi> },
+    {
+      key: 'name',
+      title: t`Name`,
+      cell: ({ name }) => <bdi className="inline-block @3xl:min-w-24 font-medium wrap-anywhere">{name}</bdi>,
+    },
     {
       key: 'speed',
       title: t`Down / up`,
