@@ -4,6 +4,7 @@ import { imageAddress, useImage } from '../../../api/uploads.ts';
 import { Fact } from '../../../ui/card.tsx';
 import { dateText, moneyText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
+import { Logo } from '../branding/logo.tsx';
 import { StatusBadge } from './status-badge.tsx';
 
 /** An invoice as the subscriber gets it, on the screen and on paper. */
@@ -13,9 +14,7 @@ export function InvoiceSheet({ invoice, company }: { invoice: Invoice; company: 
     <article className="flex flex-col gap-8 rounded-lg border border-line bg-surface p-4 md:p-8 print:border-0 print:p-0">
       <header className="flex flex-wrap items-start justify-between gap-x-8 gap-y-4">
         <div className="min-w-0 wrap-anywhere">
-          {logo === null ? null : (
-            <img src={imageAddress(logo)} alt="" className="mb-2 max-h-16 max-w-48 object-contain" />
-          )}
+          {logo === null ? null : <Logo src={imageAddress(logo)} alt="" className="mb-2 max-h-16 max-w-48" />}
           <p className="text-lg font-semibold">
             <bdi>{typedText(company.company_name)}</bdi>
           </p>
