@@ -260,12 +260,11 @@ test('a black and a white logo stand out in both themes, and one file can be cho
   const logo = card(page, 'Logo');
   const grounds = { black: 'rgb(255, 255, 255)', white: 'rgb(17, 20, 26)' };
   for (const [ink, ground] of Object.entries(grounds)) {
-    const drawn = await page.evaluate((fillStyle) => {
+    const drawn = await page.evaluate<string>(`{
       const canvas = document.createElement('canvas');
-      Object.assign(canvas.getContext('2d') ?? {}, { fillStyle });
-      canvas.getContext('2d')?.fillRect(50, 50, 200, 50);
-      return canvas.toDataURL().replace(/.*,/, '');
-    }, ink);
+      Object.assign(canvas.getContext('2d'), { fillStyle: '${ink}' }).fillRect(50, 50, 200, 50);
+      canvas.toDataURL().split(',')[1];
+    }`);
     const path = test.info().outputPath(`${ink}.png`);
     await writeFile(path, drawn, 'base64');
     await logo.getByLabel('Choose an image for logo').setInputFiles(path);

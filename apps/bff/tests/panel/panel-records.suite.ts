@@ -56,7 +56,16 @@ const kinds: readonly { what: string; path: () => string; seen: unknown }[] = [
   {
     what: 'resellers',
     path: () => '/api/resellers',
-    seen: { resellers: [{ username: 'rob', subscriber_count: 1, balance_minor: 5_000 }] },
+    seen: {
+      resellers: [
+        {
+          username: 'rob',
+          subscriber_count: 1,
+          balance_minor: 0,
+          other_balances: [{ currency: 'EUR', balance_minor: 5_000 }],
+        },
+      ],
+    },
   },
   {
     what: 'transactions',
@@ -74,7 +83,11 @@ const kinds: readonly { what: string; path: () => string; seen: unknown }[] = [
     path: () => '/api/invoices?search=u1&status=open&from=2020-01-01',
     seen: { rows: [{ subscriber_name: 'u1' }] },
   },
-  { what: 'totals', path: () => '/api/invoice-totals?search=u1', seen: { open: { count: 1, amount_minor: 1_999 } } },
+  {
+    what: 'totals',
+    path: () => '/api/invoice-totals?search=u1',
+    seen: { currency: 'USD', other_currencies: [{ currency: 'EUR', open: { count: 1, amount_minor: 1_999 } }] },
+  },
   {
     what: 'the outlook of a sign-in',
     path: () => `/api/subscribers/${String(ids.hidden)}/sign-in`,
