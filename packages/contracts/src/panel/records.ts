@@ -18,6 +18,8 @@ import { typedTimeSchema } from './typed-time.ts';
 export const pageQuerySchema = z.object({ cursor: cursorSchema.optional(), limit: pageLimitSchema });
 export type PageQuery = z.infer<typeof pageQuerySchema>;
 
+const namesByIdSchema = z.record(z.string(), z.string());
+
 /** One row for each action of an admin or a reseller. For a changed secret it has only the field's name, not the value. */
 export const auditEntrySchema = z.object({
   id: z.int(),
@@ -28,13 +30,30 @@ export const auditEntrySchema = z.object({
   action: z.string(),
   entity: z.string(),
   entity_id: z.string(),
-  /** The record's name; of an invoice its subscriber's, of a transaction its reseller's. null: unknown. Missing: an older panel. */
+  /** The record's name at that time; of an invoice its subscriber's, of a transaction its reseller's. null: unknown. Missing: an older panel. */
   entity_name: z.string().nullable().optional(),
   /** Maps each changed field to its old and new value: `[before, after]`. */
   changes: z.record(z.string(), z.unknown()),
+  names: z
+    .object({ service_id: namesByIdSchema.optional(), reseller_id: namesByIdSchema.optional() })
+    .optional()
+    .describe('The names that the ids in `changes` had at that time. Missing in entries from before version 2.3.0.'),
+  currency: z.string().optional().describe('The currency of the price or amount in `changes`, if it is known.'),
 });
 export type AuditEntry = z.infer<typeof auditEntrySchema>;
 export const auditPageReplySchema = pageOf(auditEntrySchema);
+
+const currencyCodeSchema = z.string().regex(/^[A-Z]{3}$/, 'A currency is three capital letters, such as EUR.');
+const ownCurrencySchema = z
+  .string()
+  .optional()
+  .describe("The company's currency when the row was made. Missing only if a main with 2.2.0 has saved it.");
+/** Not in the body, where a main with 2.2.0 would refuse it. */
+export const expectedCurrencyQuerySchema = z.object({
+  expected_currency: currencyCodeSchema
+    .optional()
+    .describe('The currency in which the amount is meant. If the company has another one, the reply is ROW_CHANGED.'),
+});
 
 export const transactionSchema = z.object({
   id: z.int(),
@@ -42,6 +61,7 @@ export const transactionSchema = z.object({
   reseller_name: z.string(),
   /** Positive: the reseller has paid. Negative: the reseller owes money. */
   amount_minor: moneySchema,
+  currency: ownCurrencySchema,
   note: z.string(),
   actor: z.string(),
   at: timestampSchema,
@@ -69,6 +89,7 @@ export const invoiceSchema = z.object({
   /** The subscriber's service at that time. null or missing: it had none, or an older panel made the invoice. */
   service_name: z.string().nullable().optional(),
   amount_minor: priceSchema,
+  currency: ownCurrencySchema,
   status: invoiceStatusSchema,
   issued_at: timestampSchema,
   due_at: timestampSchema.nullable(),
@@ -139,10 +160,11 @@ export const changePanelSettingsBodySchema = z
   .object({
     row_version: rowVersionSchema,
     company_name: lineSchema('The company', 100).optional(),
-    currency: z
-      .string()
-      .regex(/^[A-Z]{3}$/, 'A currency is three capital letters, such as EUR.')
-      .optional(),
+    currency: currencyCodeSchema.optional(),
+    relabel: z
+      .boolean()
+      .optional()
+      .describe('True: the present currency was a wrong label, so its invoices and payments get the new `currency`.'),
     support_contact: textSchema('The contact', 200).optional(),
   })
   .strict();
