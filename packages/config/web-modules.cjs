@@ -34,13 +34,13 @@ module.exports = [
   importsOnly(
     'web-ui',
     `${WEB}ui/`,
-    [`${WEB}(ui/|stores/language\\.ts$)`],
-    'The ui knows shapes, colours and the language, not nodes and roles: it imports nothing else of ours.',
+    [`${WEB}(ui/|stores/(language|time-zone)\\.ts$)`],
+    'The ui knows shapes, colours, the language and the time zone, not nodes and roles: it imports nothing else of ours.',
   ),
   importsOnly(
     'web-api',
     `${WEB}api/`,
-    [`${WEB}(api/|ui/format\\.ts$|stores/language\\.ts$)`, CONTRACTS],
+    [`${WEB}(api/|ui/format\\.ts$|stores/(language|time-zone)\\.ts$)`, CONTRACTS],
     'One client, made from the endpoint table; it draws nothing.',
   ),
   importsOnly(

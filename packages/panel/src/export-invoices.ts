@@ -1,6 +1,7 @@
 /** Exports invoices as CSV, while they are read (docs/panel.md#invoices). */
 import type { InvoiceFilters } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import type { WriteTime } from './business-time.ts';
 import { csvFile } from './csv.ts';
 import type { RecordStore, SettingsStore } from './ports.ts';
 
@@ -25,11 +26,14 @@ interface ExportDeps {
 export async function* exportInvoices(
   { records, settings }: ExportDeps,
   filters: InvoiceFilters,
+  writeTime: WriteTime,
 ): AsyncGenerator<string> {
   const { currency } = (await settings.read()).settings;
   yield* csvFile(COLUMNS, records.streamInvoices(filters), {
     number: (invoice) => invoiceNumberOf(invoice.id),
     amount: (invoice) => (invoice.amount_minor / 100).toFixed(2),
     currency: () => currency,
+    issued_at: (invoice) => writeTime(invoice.issued_at),
+    due_at: (invoice) => (invoice.due_at === null ? null : writeTime(invoice.due_at)),
   });
 }

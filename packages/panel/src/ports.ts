@@ -207,6 +207,7 @@ export interface RadiusSettingsStore {
 
 /** Calculates in the business time zone. Results are ISO 8601. */
 export interface BusinessCalendar {
+  timeZone(): Promise<string>;
   startOfDay(atMs: number): Promise<string>;
   /** Converts a time without an offset. */
   toUtc(localTime: string): Promise<string>;

@@ -21,7 +21,7 @@ const MAX_CLERK_MS = 1_000;
 const MAX_REFUSAL_MS = 3_000;
 const CLERK_PAUSE_MS = 200;
 
-const SUBSCRIBERS_PATH = '/api/subscribers.csv?with_fixed_ip=true&with_exported_at=true&bom=true';
+const SUBSCRIBERS_PATH = '/api/subscribers.csv?with_fixed_ip=true&with_exported_at=true&local_times=true&bom=true';
 const EXPORTS = {
   subscribers: {
     path: SUBSCRIBERS_PATH,
@@ -31,7 +31,7 @@ const EXPORTS = {
              ORDER BY subscribers.username`,
   },
   invoices: {
-    path: '/api/invoices.csv?bom=true',
+    path: '/api/invoices.csv?local_times=true&bom=true',
     query: `SELECT id, subscriber_id, subscriber_name, service_name, amount_minor, 'USD', status, issued_at, due_at
               FROM invoices ORDER BY id DESC`,
   },

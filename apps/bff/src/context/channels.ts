@@ -5,7 +5,6 @@ import { createChannelStore } from '@proxpanel/adapters/notifications/channel-st
 import { createNotifier } from '@proxpanel/adapters/notifications/notifier';
 import { createMirror } from '@proxpanel/adapters/notifications/mirror';
 import type { Connections } from '@proxpanel/adapters/postgres/connections/connection';
-import { readTimeZone } from '@proxpanel/adapters/postgres/panel-store/business-calendar';
 import { createTargetTable } from '@proxpanel/adapters/postgres/panel-store/notification-targets';
 import { loadRenderer } from '@proxpanel/adapters/render-sentence';
 import { targetRowSchema } from '@proxpanel/cluster/ports/notifier-ports';
@@ -13,8 +12,8 @@ import type { Ports } from '@proxpanel/cluster/ports/ports';
 import { waitAtMost } from '@proxpanel/cluster/ports/shared/wait-at-most';
 import { knownZoneOrUtc } from '@proxpanel/contracts/messages/local-times';
 import type { ColumnSeal } from '@proxpanel/panel/seal-column';
-import { z } from 'zod';
 import type { ChannelDeps } from '../routes/channel-routes.ts';
+import type { ZoneCopy } from './time-zone.ts';
 
 const MAX_READ_MS = 1_000;
 
@@ -24,14 +23,12 @@ interface ChannelParts extends Pick<Ports, 'clock' | 'log' | 'nodeFile' | 'rando
   readonly takesWrites: () => boolean;
 }
 
-export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promise<ChannelDeps> {
+export async function openChannels(parts: ChannelParts, seal: ColumnSeal, zone: ZoneCopy): Promise<ChannelDeps> {
   const { environment, connections, clock, log, nodeFile, random, takesWrites } = parts;
   const table = createTargetTable(connections.panel);
   const { stateDir } = environment;
   const file = await openListFile({ stateDir, log, name: 'notification-targets', entry: targetRowSchema });
   const mirror = createMirror(table, file, log);
-  const zoneFile = await openListFile({ stateDir, log, name: 'time-zone', entry: z.string() });
-  const zone = createMirror({ list: async () => [await readTimeZone(connections.panel)] }, zoneFile, log);
   const refresh = async (): Promise<void> => {
     await mirror.refresh();
     if (mirror.rows().length > 0) await zone.refresh();
@@ -55,7 +52,7 @@ export async function openChannels(parts: ChannelParts, seal: ColumnSeal): Promi
       read: () => waitAtMost(clock, MAX_READ_MS, store.refresh()).then(() => notifier.settings()),
     },
     loadRenderer: (language) => loadRenderer(language, { directory: environment.webDist }),
-    timeZone: () => knownZoneOrUtc(zone.rows()[0] ?? 'UTC'),
+    timeZone: () => knownZoneOrUtc(zone.last() ?? 'UTC'),
     ownUrl: environment.nodeApiUrl,
     clock,
     random,

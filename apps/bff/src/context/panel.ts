@@ -41,6 +41,7 @@ import { registerSellingRoutes } from '../routes/selling-routes.ts';
 import { registerSubscriberRoutes } from '../routes/subscriber-routes.ts';
 import { registerUploadRoutes } from '../routes/upload-routes.ts';
 import { openChannels } from './channels.ts';
+import { openZoneCopy } from './time-zone.ts';
 import { registerTokenRoutes } from '../routes/token-routes.ts';
 import { openAccess, type AccessSurroundings } from './access.ts';
 
@@ -83,9 +84,11 @@ export async function createPanel(surroundings: PanelSurroundings) {
   const redis = connectToRedis(environment.redisUrl, log, { name: 'proxpanel-panel', timeoutMs: REDIS_TIMEOUT_MS });
   const seal = createColumnSeal(environment.panelEncryptionKey);
   const access = await openAccess(surroundings, redis, seal);
+  const zone = await openZoneCopy(surroundings);
   return {
     ...access,
-    ...(await openChannels(surroundings, seal)),
+    ...(await openChannels(surroundings, seal, zone)),
+    readTimeZone: zone.read,
     subscribers: createSubscriberStore(connections.panel),
     imports: createImportStore(connections),
     massChanges: createMassChangeStore(connections),

@@ -42,6 +42,8 @@ export interface AuthRouteDeps extends ChangeAccountDeps {
   readonly termAsMain: () => number | null;
   /** True when PANEL_ENCRYPTION_KEY is set. */
   readonly keepsSecrets: boolean;
+  /** Never fails: while the database is down, it gives this server's copy of the business time zone, if there is one. */
+  readonly readTimeZone: () => Promise<string | undefined>;
 }
 
 export function registerAuthRoutes(register: Register, deps: AuthRouteDeps): void {
@@ -89,6 +91,7 @@ export function registerAuthRoutes(register: Register, deps: AuthRouteDeps): voi
     accounts_from_main_since: deps.accountsFromMainSince(),
     writes: deps.writes(),
     keeps_secrets: deps.keepsSecrets,
+    time_zone: await deps.readTimeZone(),
   }));
 
   registerMemberRoutes(register, deps);

@@ -33,7 +33,7 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   register('listInvoices', ({ query }) => records.listInvoices(query));
   register('invoiceTotals', ({ query }) => records.totalInvoices(query));
   register('exportInvoices', async ({ query }) =>
-    csvReply(exportInvoices(deps, query), { name: 'invoices', atMs: deps.nowMs(), bom: query.bom }),
+    csvReply(deps, { name: 'invoices', query, write: (writeTime) => exportInvoices(deps, query, writeTime) }),
   );
   register('createInvoice', async ({ user, body }) => {
     const dueAt = body.due_at === null ? null : await resolveTime(deps.calendar, body.due_at);

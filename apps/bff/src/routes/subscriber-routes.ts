@@ -16,7 +16,11 @@ export function registerSubscriberRoutes(register: Register, deps: SubscriberDep
   const { subscribers } = deps;
   register('listSubscribers', ({ user, query }) => subscribers.list(query, ownerOf(user)));
   register('exportSubscribers', async ({ user, query }) =>
-    csvReply(exportSubscribers(deps, user, query), { name: 'subscribers', atMs: deps.nowMs(), bom: query.bom }),
+    csvReply(deps, {
+      name: 'subscribers',
+      query,
+      write: (writeTime) => exportSubscribers(deps, user, query, writeTime),
+    }),
   );
   register('createSubscriber', ({ user, body }) => createSubscriber(deps, user, body));
   register('readSubscriber', ({ user, params }) => subscribers.find(idOfPath(params.id, WHAT), ownerOf(user)));

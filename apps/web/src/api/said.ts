@@ -6,7 +6,8 @@ import type { Said, Sentence } from '@proxpanel/contracts/primitives';
 import { i18n } from '@lingui/core';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { leftToRight, locale, ownOrder } from '../stores/language.ts';
-import { bytesText, countText, dateText, dateTimeText } from '../ui/format.ts';
+import { pageZone } from '../stores/time-zone.ts';
+import { bytesText, countText, dateTimeText, dayText } from '../ui/format.ts';
 
 /**
  * Returns the sentence in the language of the page, with local times. Without a translation it stays English, and its words
@@ -46,12 +47,12 @@ function lookUp(text: string, values: Record<string, string | number>): string |
   return i18n._(id, typeof day === 'string' ? { ...values, day: withPageDay(day) } : values);
 }
 
-/** Converts the ISO 8601 times in a text to the reader's zone. A time that is not on the day of `now` gets its date. */
+/** Converts the ISO 8601 times in a text to the page's zone. A time that is not on the day of `now` gets its date. */
 export function withPageTimes(text: string, now?: Date): string {
-  return withLocalTimes(text, now, (at) => ownOrder(dateTimeText(at)));
+  return withLocalTimes(text, now, (at) => ownOrder(dateTimeText(at)), pageZone());
 }
 
-const withPageDay = (text: string): string => text.replace(/\d{4}-\d\d-\d\d/, (day) => dateText(`${day}T00:00`));
+const withPageDay = (text: string): string => text.replace(/\d{4}-\d\d-\d\d/, (day) => dayText(day));
 
 /** Returns the English sentence, with counts, dates and times as the page writes them. */
 export function englishText(of: Sentence): string {

@@ -10,6 +10,7 @@ import {
   type UseQueryResult,
 } from '@tanstack/react-query';
 import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
+import { setBusinessZone } from '../stores/time-zone.ts';
 import { call, keepSignedIn } from './client.ts';
 import { isNotSignedIn } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
@@ -29,7 +30,9 @@ export function isAdmin(me: Pick<MeReply, 'user'> | null | undefined): boolean {
 async function readMe({ client, signal }: QueryFunctionContext): Promise<MeReply | null> {
   try {
     await keepSignedIn();
-    return await call('me', { signal });
+    const me = await call('me', { signal });
+    setBusinessZone(me.time_zone ?? null);
+    return me;
   } catch (error) {
     // If somebody was signed in until now, the query keeps this person and reports the error. See `hasSessionEnded`.
     if (isNotSignedIn(error) && shownPerson(client) === null) return null;

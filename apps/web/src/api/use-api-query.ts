@@ -1,6 +1,7 @@
 /** Reads an endpoint of the table. A read that selects, or polls at a changing pace, has a hook of its own. */
 import type { EndpointName, ReplyOf } from '@proxpanel/contracts/api/endpoints';
 import { keepPreviousData, useQuery, type QueryKey, type UseQueryResult } from '@tanstack/react-query';
+import { useBusinessZone } from '../stores/time-zone.ts';
 import { call, type CallArguments, type RequestOf } from './client.ts';
 import { queryKeys } from './query-keys.ts';
 
@@ -63,6 +64,8 @@ export function useApiQuery<Name extends keyof typeof QUERIES>(
 ): UseQueryResult<ReplyOf<Name>> {
   const { enabled = true, ...request }: { enabled?: boolean } = options ?? {};
   const { prefix, timeoutMs, ...caching }: CachePolicy = QUERIES[name];
+  // The reply's times are shown in this zone, so its reader must render again when the zone changes.
+  useBusinessZone();
   return useQuery({
     ...caching,
     queryKey: [...prefix, name, request],

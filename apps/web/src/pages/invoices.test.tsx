@@ -8,7 +8,7 @@ serveInTests();
 
 const others = [
   subscriber({ id: 2, username: 'omar', service_id: 2 }),
-  subscriber({ id: 3, username: 'omran', service_id: null }),
+  subscriber({ id: 3, username: 'omran', service_id: null, note: 'Omran Saleh\n03 123 456' }),
 ];
 let bodies: unknown[] = [];
 
@@ -50,14 +50,36 @@ test('the price follows the chosen subscriber, until an amount is typed', async 
   const amount = await screen.findByDisplayValue<HTMLInputElement>('19.99');
   await user.type(screen.getByLabelText('Find a subscriber'), 'om');
   await screen.findByRole('option', { name: 'omar' });
-  const choice = screen.getByDisplayValue('amina');
+  const choice = within(screen.getByRole('dialog')).getByLabelText('Subscriber');
   await user.selectOptions(choice, 'omar');
   expect(amount.value).toBe('5.00');
-  await user.selectOptions(choice, 'omran');
+  await user.selectOptions(choice, 'omran · Omran Saleh 03 123 456');
   expect(amount.value).toBe('');
   await user.type(amount, '7');
   await user.selectOptions(choice, 'omar');
   expect(amount.value).toBe('7');
+});
+
+test('a new search drops the chosen subscriber and the earlier matches', async () => {
+  const user = openPanel('/invoices?subscriber=1');
+  const search = await screen.findByLabelText('Find a subscriber');
+  await user.type(search, 'om');
+  await screen.findByText('2 found');
+  await user.selectOptions(within(screen.getByRole('dialog')).getByLabelText('Subscriber'), 'omar');
+  server.use(http.get('/api/subscribers', () => HttpResponse.json(subscriberPage(others.slice(1)))));
+  await user.type(search, 'r');
+  expect(screen.queryByRole('option', { name: 'omar' })).toBeNull();
+  await screen.findByText('1 found');
+  await user.click(screen.getByRole('button', { name: 'Make invoice' }));
+  await screen.findByText('Choose a subscriber.');
+  expect(bodies).toEqual([]);
+});
+
+test('a failed search for a subscriber says so', async () => {
+  server.use(http.get('/api/subscribers', () => refusal(503, 'DATABASE_DOWN', 'The database does not answer.')));
+  const user = openPanel('/invoices?subscriber=1');
+  await user.type(await screen.findByLabelText('Find a subscriber'), 'om');
+  await screen.findByText('The search failed. Try again.');
 });
 
 test('a link for a removed subscriber says so', async () => {

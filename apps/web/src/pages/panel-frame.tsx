@@ -28,6 +28,7 @@ import { Button } from '../ui/button.tsx';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
 import { dateTimeText } from '../ui/format.ts';
 import { ServerClockContext } from '../ui/server-time.tsx';
+import { TimeZoneNote } from '../ui/time-zone-note.tsx';
 import { useKeptFocus } from '../ui/use-kept-focus.ts';
 import { useTick } from '../ui/use-now.ts';
 import { lazyPage } from './lazy-page.tsx';
@@ -75,6 +76,7 @@ export function PanelFrame() {
           className="mx-auto w-full max-w-6xl min-w-0 px-4 py-4 outline-none md:px-8"
         >
           <PanelBanners seesAll={seesAll} />
+          <TimeZoneNote className="mb-1 text-end" />
           <Suspense fallback={<p className="text-muted">{t`Loading…`}</p>}>
             <Outlet />
           </Suspense>

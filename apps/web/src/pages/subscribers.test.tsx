@@ -165,7 +165,7 @@ test('filters, order and search stand in the address, are asked for, and can be 
     );
   });
   expect(screen.getByRole('link', { name: 'Export as CSV' }).getAttribute('href')).toBe(
-    '/api/subscribers.csv?search=ami&with_note=true&state=expired&service_id=1&reseller_id=5&with_exported_at=true&with_fixed_ip=true&bom=true',
+    '/api/subscribers.csv?search=ami&with_note=true&state=expired&service_id=1&reseller_id=5&with_exported_at=true&with_fixed_ip=true&local_times=true&bom=true',
   );
 });
 

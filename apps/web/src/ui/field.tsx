@@ -26,7 +26,8 @@ interface Wiring {
   'aria-describedby': string | undefined;
 }
 
-function Frame({
+/** The label, hint and error message around a control. */
+export function Frame({
   label,
   hint,
   error,
@@ -80,6 +81,30 @@ export function TextField({ label, hint, error, isInline, className = '', ...inp
     </Frame>
   );
 }
+
+type TextAreaFieldProps = Described & Omit<ComponentProps<'textarea'>, 'id'>;
+
+/** For text that may have several lines. A `TextField` would join them. It grows with its text. */
+export function TextAreaField({ label, hint, error, ...area }: TextAreaFieldProps) {
+  return (
+    <Frame label={label} hint={hint} error={error}>
+      {(wiring) => (
+        <textarea
+          rows={2}
+          dir="auto"
+          autoComplete="off"
+          spellCheck={false}
+          {...area}
+          {...wiring}
+          className={`${inputClass} field-sizing-content max-h-48`}
+        />
+      )}
+    </Frame>
+  );
+}
+
+/** Returns the text as a `TextAreaField` reads it back. Otherwise a form would take an untouched text as changed. */
+export const textAreaText = (text: string): string => text.replaceAll(/\r\n?/g, '\n');
 
 interface SecretFieldProps extends TextFieldProps {
   /** Shown after the Show button, for example a Copy button. */

@@ -3,14 +3,12 @@ import {
   agoText,
   bytesText,
   durationText,
-  isoOfTimeInput,
   measuredText,
   moneyText,
   percentText,
   secondsText,
   spanText,
   speedText,
-  timeInputText,
   unbroken,
 } from './format.ts';
 
@@ -89,13 +87,6 @@ test('speeds are read in Mbit/s, exactly', () => {
     '2.5 Mbit/s',
     '100000 Mbit/s',
   ]);
-});
-
-test('a time in a field is the same time when it is sent', () => {
-  const at = '2026-11-22T10:30:00.000Z';
-  expect(isoOfTimeInput(timeInputText(at))).toBe(at);
-  expect(timeInputText(null)).toBe('');
-  expect(isoOfTimeInput('tomorrow')).toBeNull();
 });
 
 test('a setting is never rounded', () => {

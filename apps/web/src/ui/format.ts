@@ -5,6 +5,7 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { language, leftToRight, locale } from '../stores/language.ts';
+import { pageZone } from '../stores/time-zone.ts';
 import { MONEY_DECIMALS, scaledText, SPEED_DECIMALS } from './amounts.ts';
 
 export const unknownText = (): string => t`unknown`;
@@ -101,9 +102,11 @@ export function agoText(at: string | null, nowMs: number): string {
 /** The month as a word. `dateStyle: 'medium'` would write it as a number in Arabic. */
 const DAY = { day: 'numeric', month: 'short', year: 'numeric' } as const;
 
-/** Formats date and time with seconds, in the reader's time zone: "28 Nov 2026, 03:14:06". */
+const CLOCK = { hour: '2-digit', minute: '2-digit' } as const;
+
+/** Formats date and time with seconds, in the page's time zone: "28 Nov 2026, 03:14:06". */
 export function dateTimeText(at: string): string {
-  return new Date(at).toLocaleString(locale(), { ...DAY, hour: '2-digit', minute: '2-digit', second: '2-digit' });
+  return new Date(at).toLocaleString(locale(), { ...DAY, ...CLOCK, second: '2-digit', timeZone: pageZone() });
 }
 
 /** Formats a percentage: "41 %". null: "unknown". */
@@ -145,33 +148,24 @@ export function speedText(kbps: number): string {
   return leftToRight(`${scaledText(kbps, SPEED_DECIMALS)} Mbit/s`);
 }
 
-/** Formats only the date, in the reader's time zone. */
+/** Formats only the date, in the page's time zone. */
 export function dateText(at: string): string {
-  return new Date(at).toLocaleDateString(locale(), DAY);
+  return new Date(at).toLocaleDateString(locale(), { ...DAY, timeZone: pageZone() });
 }
 
 /** Formats a day of the calendar, `2027-01-05`, which is the same in every time zone. */
 export function dayText(day: string): string {
-  return dateText(`${day}T12:00`);
+  return new Date(`${day}T00:00Z`).toLocaleDateString(locale(), { ...DAY, timeZone: 'UTC' });
 }
 
-/** Converts a time for `<input type="datetime-local">`, in the reader's time zone. null becomes ''. */
-export function timeInputText(at: string | null): string {
-  if (at === null) return '';
-  const local = new Date(at);
-  local.setMinutes(local.getMinutes() - local.getTimezoneOffset());
-  return local.toISOString().slice(0, 16);
-}
-
-/** Converts the text of `<input type="datetime-local">` to ISO 8601. null: not a time. */
-export function isoOfTimeInput(text: string): string | null {
-  const time = new Date(text);
-  return Number.isNaN(time.getTime()) ? null : time.toISOString();
-}
-
-/** Formats only the time of day, in the reader's time zone: "02:40". */
+/** Formats only the time of day, in the page's time zone: "02:40". */
 export function clockText(at: string): string {
-  return new Date(at).toLocaleTimeString(locale(), { hour: '2-digit', minute: '2-digit' });
+  return new Date(at).toLocaleTimeString(locale(), { ...CLOCK, timeZone: pageZone() });
+}
+
+/** Like `clockText`, with seconds: "02:40:37". */
+export function timeOfDayText(at: string): string {
+  return new Date(at).toLocaleTimeString(locale(), { timeZone: pageZone() });
 }
 
 /** Shortens a SHA-256 in hexadecimal for people: "3F9A-12C4-0B77". */
@@ -186,8 +180,7 @@ export function fingerprintText(sha256: string): string {
 
 /** Formats a time for comparing with other logs: "28 Nov 2026, 03:14:06 (01:14:06 UTC)". */
 export function exactTimeText(at: string): string {
-  const time = new Date(at);
-  const utc = time.toISOString();
-  const utcDay = time.getDate() === time.getUTCDate() ? '' : `${utc.slice(0, 10)} `;
+  const utc = new Date(at).toISOString();
+  const utcDay = dateText(at) === dayText(utc.slice(0, 10)) ? '' : `${utc.slice(0, 10)} `;
   return `${dateTimeText(at)} (${leftToRight(`${utcDay}${utc.slice(11, 19)} UTC`)})`;
 }

@@ -1,4 +1,4 @@
-/** This server's copy of rows that notifications need, for the time when its database is down. */
+/** This server's copy of rows that notifications and the page need, for the time when its database is down. */
 import { isDeepStrictEqual } from 'node:util';
 import pLimit from 'p-limit';
 import type { LogPort } from '@proxpanel/cluster/ports/ports';
@@ -31,8 +31,8 @@ export function createMirror<Row>(table: { list(): Promise<Row[]> }, file: Mirro
       saved = rows;
       failure = undefined;
     } catch (error) {
-      logIfDefect(log, error, 'copying the notification settings failed');
-      if (failure === undefined) log.warn(errorFields(error), 'the notification settings cannot be copied');
+      logIfDefect(log, error, 'copying settings from the database failed');
+      if (failure === undefined) log.warn(errorFields(error), 'settings cannot be copied from the database');
       failure = error;
     }
   };

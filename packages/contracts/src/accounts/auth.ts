@@ -61,5 +61,7 @@ export const meReplySchema = z.object({
   writes: writesSchema.extend({ main_url: z.string().nullable() }),
   /** True if PANEL_ENCRYPTION_KEY is set. Without it the panel cannot store passwords of subscribers. */
   keeps_secrets: z.boolean(),
+  /** The business time zone. It is missing if this server has never been able to read it. */
+  time_zone: z.string().optional(),
 });
 export type MeReply = z.infer<typeof meReplySchema>;

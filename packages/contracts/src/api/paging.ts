@@ -20,6 +20,10 @@ export const flagSchema = z.enum(['true', 'false']).transform((text) => text ===
 
 export const bomSchema = flagSchema.optional().describe('Begin a CSV file with a byte order mark, for Excel.');
 
+export const localTimesSchema = flagSchema
+  .optional()
+  .describe('Write the times of a CSV file in the business time zone, with their offset, instead of in UTC.');
+
 export function pageOf<Row extends z.ZodType>(row: Row) {
   return z.object({ rows: z.array(row), next: z.string().nullable() });
 }

@@ -8,13 +8,20 @@ const INSTANT = /\b\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:\.\d+)?Z/g;
  * Returns the sentence with each time in the local time zone. If a time is not on the same day as `now`, its date is added.
  *
  * @param withDate writes such a time. The default is `2026-11-27 20:40:37`.
+ * @param timeZone replaces the local time zone.
  */
-export function withLocalTimes(sentence: string, now: Date = new Date(), withDate?: (at: string) => string): string {
+export function withLocalTimes(
+  sentence: string,
+  now: Date = new Date(),
+  withDate?: (at: string) => string,
+  timeZone?: string,
+): string {
+  const dayOf = (at: Date): string => at.toLocaleDateString('en-CA', { timeZone });
   return sentence.replace(INSTANT, (text) => {
     const at = new Date(text);
-    const time = at.toLocaleTimeString('en-GB');
-    if (at.toDateString() === now.toDateString()) return time;
-    return withDate?.(text) ?? `${at.toLocaleDateString('en-CA')} ${time}`;
+    const time = at.toLocaleTimeString('en-GB', { timeZone });
+    if (dayOf(at) === dayOf(now)) return time;
+    return withDate?.(text) ?? `${dayOf(at)} ${time}`;
   });
 }
 

@@ -1,6 +1,6 @@
 /** Finding, totalling and exporting invoices (docs/panel.md#invoices). */
 import { z } from 'zod';
-import { bomSchema } from '../api/paging.ts';
+import { bomSchema, localTimesSchema } from '../api/paging.ts';
 import { normalizeTyped } from '../values/text.ts';
 import { dayRangeFields } from './day-range.ts';
 import { idSchema, textSchema } from './primitives.ts';
@@ -28,7 +28,7 @@ export type InvoiceFilters = z.infer<typeof invoiceFiltersSchema>;
 
 export const listInvoicesQuerySchema = pageQuerySchema.extend(invoiceFiltersSchema.shape);
 export type ListInvoicesQuery = z.infer<typeof listInvoicesQuerySchema>;
-export const exportInvoicesQuerySchema = invoiceFiltersSchema.extend({ bom: bomSchema });
+export const exportInvoicesQuerySchema = invoiceFiltersSchema.extend({ local_times: localTimesSchema, bom: bomSchema });
 
 /** Not `z.int()`, because a sum can exceed 2^53. It is rounded then. */
 const totalSchema = z.object({ count: z.int().nonnegative(), amount_minor: z.number().nonnegative() });

@@ -1,6 +1,13 @@
 /** Subscribers: PPPoE accounts. Their passwords can be set, but no reply contains them. */
 import { z } from 'zod';
-import { bomSchema, cursorSchema, flagSchema, matchesSchema, pageLimitSchema } from '../api/paging.ts';
+import {
+  bomSchema,
+  cursorSchema,
+  flagSchema,
+  localTimesSchema,
+  matchesSchema,
+  pageLimitSchema,
+} from '../api/paging.ts';
 import { fixedIpSchema } from './fixed-ip.ts';
 import { idSchema, noteSchema, rowVersionSchema, textSchema } from './primitives.ts';
 import { timestampSchema } from '../primitives.ts';
@@ -101,6 +108,7 @@ export const exportSubscribersQuerySchema = z.object({
   with_exported_at: flagSchema
     .optional()
     .describe('Add the column `exported_at`, with which an import keeps later changes.'),
+  local_times: localTimesSchema,
   bom: bomSchema,
 });
 export type SubscriberFilters = z.infer<typeof exportSubscribersQuerySchema>;

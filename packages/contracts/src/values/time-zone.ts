@@ -1,5 +1,7 @@
-/** Places a time without an offset in a time zone. */
+/** Converts between UTC and the clocks of a time zone. */
 
+const MINUTE_MS = 60_000;
+const DAY_MINUTES = 1_440;
 const DAY_MS = 86_400_000;
 const MAX_CACHED_DAYS = 20_000;
 
@@ -16,6 +18,68 @@ export const hasOffset = (time: string): boolean => /(?:Z|[+-]\d\d:\d\d)$/.test(
  * @throws RangeError if the zone is unknown.
  */
 export function createZoneConverter(timeZone: string): (time: string) => string {
+  const { offsetAt, offsetOn } = offsetsOf(timeZone);
+  return (time) => {
+    if (hasOffset(time)) return new Date(time).toISOString();
+    const wallMs = Date.parse(`${time}Z`);
+    const day = Math.floor(wallMs / DAY_MS);
+    const [beforeMs, afterMs] = [offsetOn(day - 1), offsetOn(day + 2)];
+    const isAfter = beforeMs === afterMs || offsetAt(wallMs - afterMs) === afterMs;
+    return new Date(wallMs - (isAfter ? afterMs : beforeMs)).toISOString();
+  };
+}
+
+/** What all times of one day in UTC have in common. */
+interface ZoneDay {
+  readonly offsetMinutes: number;
+  /** `+02:00` */
+  readonly offset: string;
+  /** The day before, the day itself and the day after, each as `2027-01-31T`. */
+  readonly days: readonly string[];
+}
+
+/**
+ * Returns a function that writes a time from `toISOString` in a zone: `2027-02-01T00:30:00.000+02:00`. A time that ISO 8601 cannot
+ * write so stays as it is. Keep the function for many times: for a known day it makes no `Date`, which would slow an export.
+ *
+ * @throws RangeError if the zone is unknown.
+ */
+export function createZoneWriter(timeZone: string): (time: string) => string {
+  const { offsetAt, offsetOn } = offsetsOf(timeZone);
+  const clocks = Array.from({ length: DAY_MINUTES }, (_, minutes) => clockOf(minutes));
+  const cache = new Map<string, ZoneDay>();
+  const readDay = (time: string): ZoneDay | undefined => {
+    const atMs = Date.parse(time);
+    // The zone could move the time out of the years 1 to 9999.
+    if (Number.isNaN(atMs) || !/^\d{4}-/.test(time) || /^(?:0001-01-01|9999-12-31)/.test(time)) return undefined;
+    const day = Math.floor(atMs / DAY_MS);
+    const changesClocks = offsetOn(day) !== offsetOn(day + 1);
+    const offsetMinutes = (changesClocks ? offsetAt(atMs) : offsetOn(day)) / MINUTE_MS;
+    // Before standard time, offsets had seconds.
+    if (!Number.isInteger(offsetMinutes)) return undefined;
+    const found = {
+      offsetMinutes,
+      offset: `${offsetMinutes < 0 ? '-' : '+'}${clockOf(Math.abs(offsetMinutes))}`,
+      days: [day - 1, day, day + 1].map((each) => new Date(each * DAY_MS).toISOString().slice(0, 11)),
+    };
+    if (!changesClocks && cache.size < MAX_CACHED_DAYS) cache.set(time.slice(0, 10), found);
+    return found;
+  };
+  return (time) => {
+    const day = cache.get(time.slice(0, 10)) ?? readDay(time);
+    if (day === undefined) return time;
+    // Counted from the start of the day before, so it is never negative.
+    const minutes = DAY_MINUTES + Number(time.slice(11, 13)) * 60 + Number(time.slice(14, 16)) + day.offsetMinutes;
+    const [date = '', clock = ''] = [day.days[Math.floor(minutes / DAY_MINUTES)], clocks[minutes % DAY_MINUTES]];
+    return date + clock + time.slice(16, -1) + day.offset;
+  };
+}
+
+const clockOf = (minutes: number): string =>
+  [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+
+/** Gives the zone's offset in ms: at a time, and at the start of a day in UTC, counted from 1970. */
+function offsetsOf(timeZone: string): Record<'offsetAt' | 'offsetOn', (when: number) => number> {
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
   const offsetAt = (atMs: number): number => {
     const [, sign, hours = 0, minutes = 0, seconds = 0] =
@@ -28,12 +92,5 @@ export function createZoneConverter(timeZone: string): (time: string) => string 
     if (cache.size < MAX_CACHED_DAYS) cache.set(day, offsetMs);
     return offsetMs;
   };
-  return (time) => {
-    if (hasOffset(time)) return new Date(time).toISOString();
-    const wallMs = Date.parse(`${time}Z`);
-    const day = Math.floor(wallMs / DAY_MS);
-    const [beforeMs, afterMs] = [offsetOn(day - 1), offsetOn(day + 2)];
-    const isAfter = beforeMs === afterMs || offsetAt(wallMs - afterMs) === afterMs;
-    return new Date(wallMs - (isAfter ? afterMs : beforeMs)).toISOString();
-  };
+  return { offsetAt, offsetOn };
 }

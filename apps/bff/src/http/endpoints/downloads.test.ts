@@ -2,7 +2,7 @@ import { get, ServerResponse, type IncomingMessage } from 'node:http';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { MAX_DOWNLOADS_PER_USER } from './download-turns.ts';
 import { nextTurn } from '@proxpanel/panel/next-turn';
-import { csvReply } from '../../routes/csv-reply.ts';
+import { StreamReply } from './raw-reply.ts';
 import { startTestApp } from '../testing/test-app.ts';
 
 const PATH = '/api/invoices.csv';
@@ -11,7 +11,10 @@ const SOON = { timeout: 20_000 };
 /** Serves `pieces` as a download. The returned function begins one, and reads only its head. */
 async function start(pieces: () => AsyncIterable<string>) {
   const testApp = await startTestApp();
-  testApp.app.register('exportInvoices', async () => csvReply(pieces(), { name: 'file', atMs: 0, bom: false }));
+  testApp.app.register(
+    'exportInvoices',
+    async () => new StreamReply({ chunks: pieces(), contentType: 'text/csv', headers: {} }),
+  );
   const token = await testApp.signIn('admin');
   const begin = (): Promise<IncomingMessage> =>
     new Promise((resolve) => {

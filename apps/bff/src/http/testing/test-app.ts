@@ -238,6 +238,7 @@ export async function startTestApp(options: TestAppOptions = {}): Promise<TestAp
     takesWrites: () => state.writes.allowed,
     termAsMain: () => (state.isSecondary ? null : 1),
     keepsSecrets: false,
+    readTimeZone: () => Promise.resolve('UTC'),
   });
   registerSubscriberRoutes(app.register, {
     subscribers: memorySubscribers(() => state.databaseFault),

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { DayRange } from '@proxpanel/contracts/panel/day-range';
 import type { ComponentProps } from 'react';
 import { z } from 'zod';
+import { DayFilterField } from '../../ui/day-fields.tsx';
 import { SelectField, TextField } from '../../ui/field.tsx';
 import { useDebouncedText } from '../../ui/use-debounced-text.ts';
 
@@ -23,6 +24,20 @@ export function TextFilter({ value = '', onChange, ...field }: TextFilterProps) 
     <TextField
       type="search"
       maxLength={MAX_SEARCH_LENGTH}
+      {...field}
+      value={typed}
+      onChange={(event) => {
+        setTyped(event.currentTarget.value);
+      }}
+      onBlur={commitNow}
+    />
+  );
+}
+
+function DayFilter({ value = '', onChange, ...field }: TextFilterProps) {
+  const [typed, setTyped, commitNow] = useDebouncedText(value, onChange);
+  return (
+    <DayFilterField
       {...field}
       value={typed}
       onChange={(event) => {
@@ -74,19 +89,15 @@ export function DayFilters({ days: { from, to }, onChange }: { days: DayRange; o
   const isReversed = from !== undefined && to !== undefined && to < from;
   return (
     <div className="col-span-2 grid items-start gap-3 min-[26rem]:grid-cols-2">
-      <TextFilter
+      <DayFilter
         label={t`From`}
-        type="date"
-        max="9999-12-31"
         value={from}
         onChange={(day) => {
           onChange({ from: day });
         }}
       />
-      <TextFilter
+      <DayFilter
         label={t`To`}
-        type="date"
-        max="9999-12-31"
         error={isReversed ? t`This is before the first day.` : undefined}
         value={to}
         onChange={(day) => {

@@ -52,6 +52,7 @@ export function createBusinessCalendar(panel: DatabasePool): BusinessCalendar {
   const timeOf = async (text: string, values: string[]): Promise<string> =>
     onlyRow(await panel.query<{ at: string }>(text, values)).at;
   return {
+    timeZone: () => readTimeZone(panel),
     startOfDay: async (atMs) => timeOf(START_OF_DAY_SQL, [await readTimeZone(panel), new Date(atMs).toISOString()]),
     toUtc: async (localTime) =>
       timeOf('SELECT $2::timestamp AT TIME ZONE $1 AS at', [await readTimeZone(panel), localTime]),

@@ -1,8 +1,9 @@
 import { t } from '@lingui/core/macro';
 import type { Takeover } from '@proxpanel/contracts/cluster/checklist';
 import { locale, ownOrder } from '../../../stores/language.ts';
+import { pageZone } from '../../../stores/time-zone.ts';
 import { Disclosure } from '../../../ui/disclosure.tsx';
-import { bytesText, dateTimeText, durationText, unknownText } from '../../../ui/format.ts';
+import { bytesText, dateTimeText, durationText, unknownText, timeOfDayText } from '../../../ui/format.ts';
 import { isByPerson, isNothingLost, lostRowsText, reasonText, withoutWritesMs } from './takeover-words.ts';
 
 interface Fact {
@@ -62,8 +63,8 @@ function factsOf(takeover: Takeover): Fact[] {
 
 function momentOf(at: string | null): Pick<Fact, 'value' | 'note' | 'title'> {
   if (at === null) return { value: unknownText(), note: '' };
-  const day = new Date(at).toLocaleDateString(locale(), { day: 'numeric', month: 'short' });
-  return { value: new Date(at).toLocaleTimeString(locale()), note: day, title: dateTimeText(at) };
+  const day = new Date(at).toLocaleDateString(locale(), { day: 'numeric', month: 'short', timeZone: pageZone() });
+  return { value: timeOfDayText(at), note: day, title: dateTimeText(at) };
 }
 
 function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
@@ -75,7 +76,6 @@ function lossOf(takeover: Takeover): Pick<Fact, 'value' | 'note'> {
 
 function lossNote({ lost_known_at: at, lost_bytes: bytes, proved_lost_bytes: proved }: Takeover): string {
   if (proved != null) return t`confirmed by the old main`;
-  if (bytes === null)
-    return at === null ? '' : t`anything written after ${{ time: new Date(at).toLocaleTimeString(locale()) }}`;
-  return at === null ? t`as far as is known` : t`known until ${{ time: new Date(at).toLocaleTimeString(locale()) }}`;
+  if (bytes === null) return at === null ? '' : t`anything written after ${{ time: timeOfDayText(at) }}`;
+  return at === null ? t`as far as is known` : t`known until ${{ time: timeOfDayText(at) }}`;
 }

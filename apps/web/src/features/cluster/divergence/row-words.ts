@@ -9,7 +9,7 @@ import {
 } from '@proxpanel/contracts/cluster/lost-rows';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import { languageNames } from '../../../stores/language.ts';
-import { countText, dateText, dateTimeText, moneyText } from '../../../ui/format.ts';
+import { countText, dateTimeText, dayText, moneyText } from '../../../ui/format.ts';
 import { valueText } from '../../change-text.ts';
 import { fieldWord, secretWord } from '../../field-words.ts';
 import { nasTypeWords } from '../../nas-type-words.ts';
@@ -151,7 +151,7 @@ export function cellText(row: RowValues, column: string, words: RowWords, field 
   if (isNumber && /(^|_)(value|limit|days|seconds|count)$/.test(field)) return countText(Number(text));
   if (isNumber && /(^|_)(id|kbps|bytes|minor|ports?|day)$/.test(field))
     return field.endsWith('_minor') ? moneyText(Number(text), words.currency) : valueText(field, Number(text));
-  if (/(^|_)(day|date)$/.test(field) && /^\d{4}-\d\d-\d\d$/.test(text)) return dateText(`${text}T00:00`);
+  if (/(^|_)(day|date)$/.test(field) && /^\d{4}-\d\d-\d\d$/.test(text)) return dayText(text);
   const time = /_at$|_valid_from$/.test(field) || ZONED_TIME.test(text) ? isoTime(text) : null;
   return time === null ? valueText(field, text) : dateTimeText(time);
 }

@@ -4,7 +4,8 @@ import { severitySchema } from '@proxpanel/contracts/roles';
 import { ChevronDown, Search } from 'lucide-react';
 import { eventFileAddress, useKnownActors } from '../../../api/cluster-history.ts';
 import { Button, buttonClass } from '../../../ui/button.tsx';
-import { inputClass, TextField } from '../../../ui/field.tsx';
+import { DayFilterField } from '../../../ui/day-fields.tsx';
+import { inputClass } from '../../../ui/field.tsx';
 import { Popover } from '../../../ui/popover.tsx';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 import { actorText } from '../words.ts';
@@ -144,10 +145,9 @@ function Days({ view, onChange }: Pick<EventFiltersProps, 'view' | 'onChange'>) 
   return (
     <Popover label={daysText(view) ?? t`Any time`} title={t`Choose days`}>
       {days.map(({ name, label }) => (
-        <TextField
+        <DayFilterField
           key={name}
           label={label}
-          type="date"
           value={view[name] ?? ''}
           onChange={(event) => {
             const day = event.currentTarget.value;

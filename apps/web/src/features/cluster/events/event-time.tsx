@@ -1,5 +1,4 @@
-import { locale } from '../../../stores/language.ts';
-import { exactTimeText } from '../../../ui/format.ts';
+import { exactTimeText, timeOfDayText } from '../../../ui/format.ts';
 
 /**
  * Shows the time of day. While the mouse is over it, or the row has the focus, it also shows the exact time, and the time in
@@ -9,7 +8,7 @@ export function EventTime({ at }: { at: string }) {
   return (
     <span className="group/time relative">
       <time dateTime={at} className="text-muted">
-        {new Date(at).toLocaleTimeString(locale())}
+        {timeOfDayText(at)}
       </time>
       <span
         aria-hidden="true"

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { PlacementStatus } from '@proxpanel/contracts/cluster/placement';
+import { normalizeTyped } from '@proxpanel/contracts/values/text';
 import { useForm, useWatch } from 'react-hook-form';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
@@ -8,6 +9,8 @@ import { CheckField, SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 
 const MINUTE_MS = 60_000;
+
+const numberOf = (text: string): number => Number(normalizeTyped(text));
 
 interface PreferDialogProps {
   placement: PlacementStatus;
@@ -36,12 +39,12 @@ export function PreferDialog({ placement, nodes, reasons, onClose }: PreferDialo
       body: {
         preferred_node_id: node === '' ? none : Number(node),
         window: hasWindow ? window : null,
-        healthy_for_ms: Math.round(Number(minutes) * MINUTE_MS),
+        healthy_for_ms: Math.round(numberOf(minutes) * MINUTE_MS),
       },
     });
   });
   const time = { validate: (text: string) => !hasWindow || text !== '' || t`Choose a time.` };
-  const validate = (text: string) => (Number(text) > 0 && Number(text) <= 1_440) || t`Enter 1 to 1440 minutes.`;
+  const validate = (text: string) => (numberOf(text) > 0 && numberOf(text) <= 1_440) || t`Enter 1 to 1440 minutes.`;
   const { errors } = formState;
   return (
     <FormDialog
@@ -64,7 +67,7 @@ export function PreferDialog({ placement, nodes, reasons, onClose }: PreferDialo
       </SelectField>
       <TextField
         label={t`Healthy for (minutes)`}
-        type="number"
+        inputMode="decimal"
         error={errors.minutes?.message}
         {...register('minutes', { validate })}
       />

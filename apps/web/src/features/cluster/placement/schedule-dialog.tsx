@@ -40,9 +40,10 @@ export function ScheduleDialog({ nodes, reasons, onClose }: ScheduleDialogProps)
       <TextField
         label={t`Time`}
         type="datetime-local"
+        max="9999-12-31T23:59"
         hint={new Intl.DateTimeFormat().resolvedOptions().timeZone}
         error={formState.errors.at?.message}
-        {...register('at', { validate: (text) => !Number.isNaN(Date.parse(text)) || t`Choose a time.` })}
+        {...register('at', { validate: (text) => !Number.isNaN(Date.parse(text)) || t`Type a whole day and a time.` })}
       />
     </FormDialog>
   );

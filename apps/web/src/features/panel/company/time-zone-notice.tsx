@@ -6,20 +6,21 @@ import { shownFault } from '../../../api/faults.ts';
 import { useMe } from '../../../api/session.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
+import { browserZone } from '../../../stores/time-zone.ts';
 import { Banner } from '../../../ui/banner.tsx';
 import { Button } from '../../../ui/button.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
 
 /** null: the browser has no zone to offer, because it is in UTC too, or knows only its offset. */
-function browserZone(): string | null {
-  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+function offeredZone(): string | null {
+  const zone = browserZone();
   return /^(?!Etc\/Unknown)\w+\//.test(zone) && !isUtc(zone) ? zone : null;
 }
 
 /** Offers an admin the browser's zone while the business time zone is UTC, and nobody has chosen that. */
 export function TimeZoneNotice() {
   const me = useMe().data;
-  const zone = browserZone();
+  const zone = offeredZone();
   return me?.user.role === 'admin' && me.writes.allowed && zone !== null ? <ZoneOffer zone={zone} /> : null;
 }
 

@@ -59,7 +59,7 @@ function totalText(totals: InvoiceTotals, currency: string): string {
 }
 
 export function ExportLink({ filters }: { filters: InvoiceFilters }) {
-  const address = addressOf('exportInvoices', { query: { ...filters, bom: 'true' } });
+  const address = addressOf('exportInvoices', { query: { ...filters, local_times: 'true', bom: 'true' } });
   return (
     <a className={buttonClass('plain')} href={address} download="invoices.csv">
       {t`Export as CSV`}

@@ -1,8 +1,9 @@
 import { t } from '@lingui/core/macro';
 import { createInvoiceBodySchema } from '@proxpanel/contracts/panel/records';
-import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
+import type { Subscriber, SubscriberListReply } from '@proxpanel/contracts/panel/subscribers';
+import type { UseQueryResult } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import type { UseFormReturn } from 'react-hook-form';
+import { useController, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';
@@ -11,9 +12,11 @@ import { useNewRowForm } from '../../../api/row-form.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { MONEY_DECIMALS, scaledText } from '../../../ui/amounts.ts';
+import { DayTimeField } from '../../../ui/day-fields.tsx';
 import { SelectField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { optionalTime, typedAmount } from '../../../api/typed-fields.ts';
+import { typedText } from '../../../ui/typed-text.ts';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 
 const invoiceSchema = z.object({
@@ -29,6 +32,7 @@ const invoiceSchema = z.object({
 type InvoiceValues = z.input<typeof invoiceSchema>;
 
 const SHOWN_MATCHES = 20;
+const SHOWN_NOTE_LENGTH = 40;
 
 /** Creates an invoice. `subscriber` is preselected. */
 export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber | null; onClose: () => void }) {
@@ -38,8 +42,10 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
   const [typed, setTyped] = useDebouncedText(search, setSearch);
   const query = { search: search.trim(), with_note: 'true', sort: 'username', limit: SHOWN_MATCHES } as const;
   const matches = useApiQuery('listSubscribers', { query, enabled: query.search !== '' });
-  const found = query.search === '' ? [] : (matches.data?.subscribers ?? []);
-  // The chosen subscriber stays in the list, whatever the search finds.
+  // The matches of the previous search must not be offered for this one.
+  const isSearching = typed.trim() !== query.search || matches.isPlaceholderData || matches.isLoading;
+  const found = isSearching || query.search === '' ? [] : (matches.data?.subscribers ?? []);
+  // A preselected subscriber is in no search's matches.
   const choices = chosen === null || found.some(({ id }) => id === chosen.id) ? found : [chosen, ...found];
   const rowForm = useNewRowForm({
     schema: invoiceSchema,
@@ -53,7 +59,8 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
     },
   });
   useSuggestedPrice(rowForm.form, chosen);
-  const { register, formState } = rowForm.form;
+  const { register, control, formState, setValue } = rowForm.form;
+  const { field: due } = useController({ control, name: 'due_at' });
   const { errors } = formState;
   return (
     <FormDialog
@@ -71,15 +78,13 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
         value={typed}
         onChange={(event) => {
           setTyped(event.currentTarget.value);
+          setChosen(null);
+          setValue('subscriber_id', '');
         }}
       />
       <SelectField
         label={t`Subscriber`}
-        hint={
-          query.search === '' && chosen !== null
-            ? undefined
-            : foundText(query.search, found.length, matches.data?.next != null, matches.isFetching)
-        }
+        hint={chosen === null ? searchText(typed, isSearching, matches) : <bdi>{typedText(chosen.note)}</bdi>}
         error={errors.subscriber_id?.message}
         {...register('subscriber_id', {
           onChange: () => {
@@ -88,9 +93,9 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
         })}
       >
         <option value="">–</option>
-        {choices.map(({ id, username }) => (
-          <option key={id} value={id} dir="auto">
-            {username}
+        {choices.map((choice) => (
+          <option key={choice.id} value={choice.id} dir="auto">
+            {choiceText(choice)}
           </option>
         ))}
       </SelectField>
@@ -100,13 +105,7 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
         error={errors.amount_minor?.message}
         {...register('amount_minor')}
       />
-      <TextField
-        label={t`Due`}
-        type="datetime-local"
-        hint={t`May be empty.`}
-        error={errors.due_at?.message}
-        {...register('due_at')}
-      />
+      <DayTimeField label={t`Due`} hint={t`May be empty.`} error={errors.due_at?.message} {...due} />
     </FormDialog>
   );
 }
@@ -127,9 +126,22 @@ function useSuggestedPrice(
   }, [price, getValues, setValue, clearErrors]);
 }
 
-function foundText(search: string, count: number, hasMore: boolean, isFetching: boolean): string {
-  if (search === '') return t`Find a subscriber first.`;
-  if (isFetching) return t`Searching…`;
+/** The note tells people apart. A list has one line for each choice, so a long note is cut. */
+function choiceText({ username, note }: Subscriber): string {
+  const letters = Array.from(note.replaceAll(/\s+/g, ' '));
+  const start = letters.slice(0, SHOWN_NOTE_LENGTH).join('') + (letters.length > SHOWN_NOTE_LENGTH ? '…' : '');
+  return note === '' ? username : `${username} · ${typedText(start)}`;
+}
+
+function searchText(
+  typed: string,
+  isSearching: boolean,
+  { data, isError }: UseQueryResult<SubscriberListReply>,
+): string {
+  if (typed.trim() === '') return t`Find a subscriber first.`;
+  if (isSearching) return t`Searching…`;
+  if (isError || data === undefined) return t`The search failed. Try again.`;
+  const count = data.subscribers.length;
   if (count === 0) return t`Nobody matches.`;
-  return hasMore ? t`The first ${count} that match; type more to narrow it down.` : t`${count} found`;
+  return data.next === null ? t`${count} found` : t`The first ${count} that match; type more to narrow it down.`;
 }

@@ -11,6 +11,7 @@ import { Fact } from '../../../ui/card.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { dateTimeText } from '../../../ui/format.ts';
 import { NotLoaded } from '../../../ui/loaded.tsx';
+import { TimeZoneNote } from '../../../ui/time-zone-note.tsx';
 import { slowText } from './sign-in-words.ts';
 
 /** Shows the expiry that a renewal gives, and saves it. */
@@ -71,6 +72,7 @@ function Preview({ renewal }: { renewal: Renewal }) {
           <strong className="font-semibold">{expiryText(expiresAt)}</strong>
         </Fact>
       </dl>
+      <TimeZoneNote />
       {notes.length === 0 ? null : <Banner tone="warn">{notes.join(' ')}</Banner>}
     </>
   );

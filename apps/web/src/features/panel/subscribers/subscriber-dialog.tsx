@@ -1,14 +1,15 @@
 import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
-import { useWatch, type UseFormReturn } from 'react-hook-form';
+import { useController, useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { canSeeAll, useMe } from '../../../api/session.ts';
+import { typedTimeText } from '../../../api/typed-fields.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
-import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
+import { DayTimeField } from '../../../ui/day-fields.tsx';
+import { CheckField, SecretField, SelectField, TextAreaField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { dateTimeText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
 import { WhenItApplies } from '../when-it-applies.tsx';
 import { noServiceText } from './sign-in-words.ts';
@@ -61,7 +62,7 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
       [t`Password`, values.password === '' ? t`as it is` : t`a new one`],
       [t`Service`, nameIn(services, values.service_id)],
       [t`Reseller`, nameIn(resellers, values.reseller_id)],
-      [t`Expires`, values.expires_at === '' ? t`never` : dateTimeText(values.expires_at)],
+      [t`Expires`, typedTimeText(values.expires_at)],
       [t`Fixed IP address`, values.fixed_ip],
       [t`Active`, values.is_active ? t`yes` : t`no`],
       [t`Note`, typedText(values.note)],
@@ -111,7 +112,8 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
   const keepsSecrets = me?.keeps_secrets ?? true;
   const { register, formState } = form;
   const { errors } = formState;
-  const [serviceId, expiry] = useWatch({ control: form.control, name: ['service_id', 'expires_at'] });
+  const serviceId = useWatch({ control: form.control, name: 'service_id' });
+  const { field: expiry } = useController({ control: form.control, name: 'expires_at' });
   const isNew = row === null;
   return (
     <div className="grid items-start gap-4 sm:grid-cols-2">
@@ -131,7 +133,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
       />
       <SelectField
         label={t`Service`}
-        hint={serviceId === '' ? noServiceText(expiry !== '') : undefined}
+        hint={serviceId === '' ? noServiceText(expiry.value !== '') : undefined}
         error={errors.service_id?.message}
         {...register('service_id')}
       >
@@ -142,14 +144,13 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
           <Choices choices={resellers} />
         </SelectField>
       ) : null}
-      <TextField
+      <DayTimeField
         label={t`Expires`}
-        type="datetime-local"
         hint={
           isNew ? t`Empty: counted from now by the service; without a service, never.` : t`Empty: it never expires.`
         }
         error={errors.expires_at?.message}
-        {...register('expires_at')}
+        {...expiry}
       />
       {seesAll ? (
         <TextField
@@ -160,7 +161,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
           {...register('fixed_ip')}
         />
       ) : null}
-      <TextField
+      <TextAreaField
         label={t`Note`}
         hint={t`For example a name and a phone number. The search finds it.`}
         error={errors.note?.message}

@@ -8,8 +8,8 @@ import {
   type Subscriber,
 } from '@proxpanel/contracts/panel/subscribers';
 import { z } from 'zod';
-import { timeInputText } from '../../../ui/format.ts';
-import { chosenId, optionalTime, unlessEmpty } from '../../../api/typed-fields.ts';
+import { textAreaText } from '../../../ui/field.tsx';
+import { chosenId, dayTimeValue, optionalTime, unlessEmpty } from '../../../api/typed-fields.ts';
 
 export const subscriberFormSchema = z.object({
   username: subscriberNameSchema,
@@ -39,10 +39,10 @@ export function valuesOf(subscriber: Subscriber | null): SubscriberValues {
     password: '',
     service_id: idText(subscriber?.service_id ?? null),
     reseller_id: idText(subscriber?.reseller_id ?? null),
-    expires_at: timeInputText(subscriber?.expires_at ?? null),
+    expires_at: dayTimeValue(subscriber?.expires_at ?? null),
     fixed_ip: subscriber?.fixed_ip ?? '',
     is_active: subscriber?.is_active ?? true,
-    note: subscriber?.note ?? '',
+    note: textAreaText(subscriber?.note ?? ''),
   };
 }
 

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import type { z } from 'zod';
 import { call } from '../../../api/client.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
+import { typedAmount } from '../../../api/typed-fields.ts';
 import { Button } from '../../../ui/button.tsx';
 import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
@@ -11,10 +12,16 @@ import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { scopeText } from '../../scope-text.ts';
 
-const empty: z.input<typeof createTokenBodySchema> = {
+const tokenSchema = createTokenBodySchema.extend({
+  expires_in_days: typedAmount(0, () => t`A token lasts from 1 to 1825 whole days.`).pipe(
+    createTokenBodySchema.shape.expires_in_days.unwrap(),
+  ),
+});
+
+const empty: z.input<typeof tokenSchema> = {
   name: '',
   scopes: [],
-  expires_in_days: DEFAULT_TOKEN_DAYS,
+  expires_in_days: String(DEFAULT_TOKEN_DAYS),
   own_password: '',
 };
 
@@ -23,7 +30,7 @@ export function CreateTokenDialog({ onClose }: { onClose: () => void }) {
   const [token, setToken] = useState<string | null>(null);
   const { form, dialog } = useNewRowForm({
     empty,
-    schema: createTokenBodySchema,
+    schema: tokenSchema,
     add: (body) => call('createToken', { body }),
     onSaved: (reply) => {
       setToken(reply.token);
@@ -55,9 +62,9 @@ export function CreateTokenDialog({ onClose }: { onClose: () => void }) {
       </fieldset>
       <TextField
         label={t`Valid for (days)`}
-        type="number"
+        inputMode="numeric"
         error={errors.expires_in_days?.message}
-        {...register('expires_in_days', { valueAsNumber: true })}
+        {...register('expires_in_days')}
       />
       <SecretField
         label={t`Your own password`}

@@ -3,7 +3,7 @@ import type { ImportQuestion } from '@proxpanel/contracts/panel/subscriber-impor
 import { saidText } from '../../../../api/said.ts';
 import type { ImportChoices } from '../../../../api/subscriber-import.ts';
 import { Choice } from '../../../../ui/field.tsx';
-import { dateText } from '../../../../ui/format.ts';
+import { dayText } from '../../../../ui/format.ts';
 
 function labelOf(option: ImportQuestion['option'], value: string): string {
   if (option === 'encoding') return value;
@@ -32,7 +32,7 @@ export function Question({ question, answer, onChange }: QuestionProps) {
             name={option}
             label={labelOf(option, value)}
             // A date without a time would be UTC, and show as the day before in the west.
-            explanation={<bdi>{option === 'date_order' ? dateText(`${example}T12:00`) : example}</bdi>}
+            explanation={<bdi>{option === 'date_order' ? dayText(example) : example}</bdi>}
             checked={answer === value}
             onChange={() => {
               onChange({ [option]: value });

@@ -13,6 +13,7 @@ import { FormFault } from '../../../../ui/form-fault.tsx';
 import { countText } from '../../../../ui/format.ts';
 import { NotLoaded } from '../../../../ui/loaded.tsx';
 import { ProgressBar } from '../../../../ui/meter.tsx';
+import { TimeZoneNote } from '../../../../ui/time-zone-note.tsx';
 import { HeldNotice } from '../../held-notice.tsx';
 
 interface MassDialogProps<Name extends MassEndpoint> {
@@ -112,6 +113,7 @@ function Review<Name extends MassEndpoint>({ run, form, renderPreview }: MassDia
       {preview.isFetching ? <Progress waiting={t`Checking…`} /> : null}
       {preview.isError && !preview.isFetching ? <NotLoaded {...notLoaded(preview)} /> : null}
       {preview.data === undefined ? null : renderPreview(preview.data.reply)}
+      {preview.data === undefined ? null : <TimeZoneNote />}
     </>
   );
 }
