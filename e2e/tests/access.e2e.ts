@@ -34,7 +34,10 @@ test('a reseller, added on the command line, has no Cluster tab and gets the 403
     body: { code: 'ADMIN_ONLY' },
   });
   // The reseller can still do their own work.
-  await addSubscriber(page, 'dina');
+  await server.postgres
+    .query(`INSERT INTO services (name, download_kbps, upload_kbps, price_minor, expiry_value, expiry_unit, pool)
+    VALUES ('Home 20', 20000, 5000, 0, 1, 'month', '')`);
+  await addSubscriber(page, 'dina', 'Home 20');
 });
 
 test('signing out ends the session, also for a page that kept its cookie', async ({ browser }) => {

@@ -64,6 +64,7 @@ test('an admin makes a service and a subscriber who has it; what is wrong is sai
   await page.getByRole('button', { name: 'Add subscriber' }).click();
   const again = page.getByRole('dialog', { name: 'Add a subscriber' });
   await again.getByLabel('User name').fill(SUBSCRIBER);
+  await again.getByLabel('Service').selectOption(SERVICE);
   await again.getByRole('button', { name: 'Add subscriber' }).click();
   await expect(again.getByLabel('User name')).toHaveAccessibleDescription(/already/);
 });

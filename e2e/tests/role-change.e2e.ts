@@ -139,6 +139,7 @@ async function typeSubscriber(page: Page, username: string): Promise<Locator> {
   await page.getByRole('button', { name: 'Add subscriber' }).click();
   const dialog = page.getByRole('dialog', { name: 'Add a subscriber' });
   await dialog.getByLabel('User name').fill(username);
+  await dialog.getByLabel('Service').selectOption('none');
   return dialog.getByRole('button', { name: 'Add subscriber' });
 }
 

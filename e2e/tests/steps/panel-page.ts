@@ -54,11 +54,12 @@ export async function goToSubscribers(page: Page): Promise<void> {
 }
 
 /** Adds a subscriber and checks that the list shows them. */
-export async function addSubscriber(page: Page, username: string): Promise<void> {
+export async function addSubscriber(page: Page, username: string, service = 'none'): Promise<void> {
   await goToSubscribers(page);
   await page.getByRole('button', { name: 'Add subscriber' }).click();
   const dialog = page.getByRole('dialog', { name: 'Add a subscriber' });
   await dialog.getByLabel('User name').fill(username);
+  await dialog.getByLabel('Service').selectOption(service);
   const reply = page.waitForResponse(
     (response) => response.url().endsWith('/api/subscribers') && response.request().method() === 'POST',
   );

@@ -1,7 +1,7 @@
 /** The import of subscribers on a real server, by command and by API (docs/import.md). */
 import { truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { SAMPLE_IMPORT_FILE } from '@proxpanel/contracts/panel/import-sample';
 import { MAX_IMPORT_BYTES } from '@proxpanel/contracts/panel/subscriber-import';
 import { createColumnSeal } from '@proxpanel/panel/seal-column';
@@ -99,8 +99,35 @@ test("a reseller reaches neither others' subscribers nor fixed addresses", async
     preview: [],
     errors: [{ field: 'username' }, { field: 'fixed_ip' }, { field: 'reseller_name' }],
   });
-  await importByApi(shop, 'username,reseller,IPv4\nsold,,10.1.1.1');
+  await importByApi(shop, 'username,reseller,IPv4,service\nsold,,10.1.1.1,Home 20');
   expect((await shop.get('/api/subscribers')).body).toMatchObject({ subscribers: [{ username: 'sold' }] });
+});
+
+test('a reseller must name a service and cannot take one away, but can edit a subscriber who has none', async () => {
+  const shop = await server.panel().signIn('shop', password);
+  await importByApi(admin, 'username,reseller,service\nbare,shop,\nserved,shop,Home 20');
+  const refusal = { status: 400, body: { code: 'INVALID_REQUEST', field: 'service_id' } };
+  for (const body of [{ username: 'free' }, { username: 'free', service_id: null }])
+    expect(await shop.post('/api/subscribers', body)).toMatchObject(refusal);
+  const clearService = async (panel: PanelClient, name: string) => {
+    const [row] = await server.postgres.query<{ id: number; row_version: number }>(
+      'SELECT id, row_version FROM subscribers WHERE username = $1',
+      [name],
+    );
+    const body = { row_version: row?.row_version, service_id: null, note: 'edited' };
+    return panel.patch(`/api/subscribers/${String(row?.id)}`, body);
+  };
+  expect(await clearService(shop, 'served')).toMatchObject(refusal);
+  expect(await clearService(shop, 'bare')).toMatchObject({ status: 200, body: { note: 'edited' } });
+
+  for (const file of ['username\nfree', 'username,service\nfree,', 'username,service\nserved,'])
+    expect(await importByApi(shop, file, 'update=true&accept_suspicious=true')).toMatchObject({
+      outcome: 'invalid',
+      errors: [{ row: 2, field: 'service_name' }],
+    });
+  for (const file of ['username,service,note\nbare,,imported', 'username,note\nserved,imported'])
+    expect(await importByApi(shop, file, 'update=true')).toMatchObject({ outcome: 'imported', counts: { updated: 1 } });
+  expect(await clearService(admin, 'served')).toMatchObject({ status: 200, body: { service_id: null } });
 });
 
 test("the page's sample file imports cleanly", async () => {
@@ -158,6 +185,25 @@ test('the export is imported without a change, and its other columns are named',
     counts: { unchanged: (await stored('')).length },
     columns: expect.arrayContaining([{ name: 'is_online', field: null }]),
   });
+});
+
+test("the page's export has the business time zone's offsets, and is imported without a change", async () => {
+  await server.postgres.query("UPDATE radius_settings SET time_zone = 'Asia/Beirut'");
+  onTestFinished(async () => void (await server.postgres.query("UPDATE radius_settings SET time_zone = 'UTC'")));
+  // The clocks show 23:30 twice on that day.
+  await importByApi(admin, 'username,expiry\nzoned1,2027-10-30T20:30:05.123Z\nzoned2,2027-10-30T21:30:00Z');
+  const read = async (query: string): Promise<string> =>
+    admin.expectOk(admin.get<string>(`/api/subscribers.csv?search=zoned&with_exported_at=true${query}`));
+  expect(await read('')).toContain(',2027-10-30T20:30:05.123Z,');
+  const file = await read('&local_times=true');
+  expect(file).toMatch(/,2027-10-30T23:30:05\.123\+03:00,.*,2027-10-30T23:30:00\.000\+02:00,/s);
+  expect(file).not.toMatch(/\dZ/);
+  expect(await importByApi(admin, file, 'update=true')).toMatchObject({ counts: { unchanged: 2 }, warnings: [] });
+
+  await importByApi(admin, 'username,expiry\nzoned1,2090-01-01', 'update=true');
+  expect(await importByApi(admin, file, 'update=true')).toMatchObject({ counts: { newer_kept: 1, updated: 0 } });
+  const shop = await server.panel().signIn('shop', password);
+  expect((await shop.get('/api/auth/me')).body).toMatchObject({ time_zone: 'Asia/Beirut' });
 });
 
 test('the command names who loses time and what it keeps, and still succeeds', async () => {

@@ -131,10 +131,13 @@ test('the audit log filters by person, record and dates', async () => {
   await expectAsked('/api/audit-log', { actor: 'sara', entity: 'nas', name: 'Edge', to: '2027-01-31', limit: '50' });
 });
 
-test('the form says what a subscriber without a service gets', async () => {
+test('no service is a choice that an admin must make, and the form says what it gives', async () => {
   const user = openPanel('/subscribers');
   await user.click(await screen.findByRole('button', { name: 'Add subscriber' }));
   const dialog = within(screen.getByRole('dialog'));
+  await user.type(dialog.getByLabelText('User name'), 'bilal{Enter}');
+  await dialog.findByText('Choose a service.');
+  await user.selectOptions(dialog.getByLabelText('Service'), 'none');
   dialog.getByText('Without a service, it has no speed limit and never expires.');
   await user.selectOptions(dialog.getByLabelText('Service'), await dialog.findByRole('option', { name: 'Gold' }));
   expect(dialog.queryByText(/no speed limit/)).toBeNull();

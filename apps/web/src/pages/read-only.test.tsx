@@ -165,7 +165,7 @@ test('a reseller sees his subscribers and his own settings, and nothing of the r
   expect(screen.queryByLabelText('Reseller')).toBeNull();
   await user.click(screen.getByRole('button', { name: 'Add subscriber' }));
   const dialog = within(screen.getByRole('dialog'));
-  expect(dialog.getByLabelText('Service')).toBeTruthy();
+  expect(within(dialog.getByLabelText('Service')).queryByRole('option', { name: 'none' })).toBeNull();
   expect(dialog.queryByLabelText('Reseller')).toBeNull();
 });
 

@@ -104,6 +104,7 @@ async function importFile(
     read: (offset: number, length: number) => opened.read(offset, length),
     actor: actorOfHost(),
     owner: null,
+    mayOmitService: true,
     onProgress: createProgressPrinter(),
   };
   const readOnlySentence = 'This server is read-only. Import on the main server.';

@@ -19,7 +19,14 @@ test('the event loop goes on while a file is parsed, even if its source never wa
   };
   const report = await importSubscribers(
     { imports, seal: createColumnSeal(null), awaitCopy: () => Promise.resolve(true) },
-    { read, options: { dry_run: true, update: false }, actor: 'admin', owner: null, onProgress: () => undefined },
+    {
+      read,
+      options: { dry_run: true, update: false },
+      actor: 'admin',
+      owner: null,
+      mayOmitService: true,
+      onProgress: () => undefined,
+    },
   );
   expect(report).toMatchObject({ outcome: 'question', header_row: 1, question: { option: 'date_order' } });
   expect(turnsOfReads.size).toBeGreaterThan(2);

@@ -26,6 +26,8 @@ export interface ImportJob {
   readonly options: ImportOptions;
   readonly actor: string;
   readonly owner: Owner;
+  /** False: a row must not add a subscriber without a service, nor take a service away. */
+  readonly mayOmitService: boolean;
   /** Called after each batch, the last time just before the commit. If it throws, nothing is saved. */
   readonly onProgress: (progress: ImportProgress) => void;
 }
@@ -80,6 +82,7 @@ async function run(
     nowMs: catalog.nowMs,
     journal: hasExportTime ? await imports.readJournal() : null,
     ownerId,
+    mayOmitService: job.mayOmitService,
     expiries,
   };
   const findRepeats = createRepeatFinder();

@@ -4,6 +4,7 @@ import type { ImportError } from '@proxpanel/contracts/panel/subscriber-import';
 import { unescapeFormulas } from './unescape-formulas.ts';
 import type { EarlierValues, ImportedValues, JournalFacts, PlannedRow, StoredSubscriber } from '../import-ports.ts';
 import { tryToOpen, type ColumnSeal } from '../seal-column.ts';
+import { serviceNeeded } from '../subscribers/service-rule.ts';
 import { planUpdate, type Column, type Update } from './plan-update.ts';
 import type { FileRow } from './read-row.ts';
 
@@ -16,6 +17,7 @@ export interface PlanRules {
   readonly journal: JournalFacts | null;
   /** The reseller who imports. null: an admin. */
   readonly ownerId: number | null;
+  readonly mayOmitService: boolean;
   /** By service: when a subscriber who begins now expires. */
   readonly expiries: ReadonlyMap<number | null | undefined, string | null>;
 }
@@ -67,7 +69,13 @@ export function planRow(
   const isStale = plan.isGone === true || 'fixed_ip' in earlier;
   if (ownerId !== null && !isStale && values.fixed_ip !== undefined && values.fixed_ip !== (stored?.fixed_ip ?? null))
     return { row, field: 'fixed_ip', ...say('Only an admin can change a fixed IP address.') };
+  if (!rules.mayOmitService && omitsService(plan)) return { row, field: 'service_name', ...serviceNeeded() };
   return plan;
+}
+
+/** False for a stored subscriber who has no service already. */
+function omitsService({ planned, update }: RowPlan): boolean {
+  return planned.service_id === null && (planned.action === 'added' || update?.changed.includes('service_id') === true);
 }
 
 function planNew({ seal, expiries, journal }: PlanRules, { row, exportedAtMs, ...found }: FileRow): RowPlan {

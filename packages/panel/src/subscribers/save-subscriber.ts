@@ -6,6 +6,7 @@ import { ownerOf, requireMayChooseReseller } from '../ownership.ts';
 import type { BusinessCalendar, ResellerStore, ServiceStore, SubscriberStore, SubscriberValues } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { resolveTime } from '../business-time.ts';
+import { mayOmitService, serviceNeeded } from './service-rule.ts';
 
 export interface SubscriberDeps {
   readonly subscribers: SubscriberStore;
@@ -19,7 +20,7 @@ export interface SubscriberDeps {
 /**
  * Adds a subscriber. If a reseller does this, the subscriber belongs to that reseller. If the body contains a service but no
  * end date, the end date is calculated from the service. Faults: DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, NOT_FOUND if the
- * service does not exist, READ_ONLY, DATABASE_DOWN.
+ * service does not exist, INVALID_REQUEST if the user must name one, READ_ONLY, DATABASE_DOWN.
  */
 export async function createSubscriber(
   deps: SubscriberDeps,
@@ -27,6 +28,7 @@ export async function createSubscriber(
   body: CreateSubscriberBody,
 ): Promise<Subscriber> {
   const values = { ...(await toStoredValues(deps, user, body)), username: body.username };
+  if (body.service_id == null && !mayOmitService(user)) throw missingService();
   if (body.service_id != null && body.expires_at === undefined) {
     const { expiry_value: count, expiry_unit: unit } = await deps.services.find(body.service_id);
     values.expires_at = count === null ? null : await deps.calendar.add(deps.nowMs(), count, unit);
@@ -37,7 +39,7 @@ export async function createSubscriber(
 
 /**
  * Changes a subscriber. If the row has changed since the caller read it, nothing is saved. Faults: ROW_CHANGED, NOT_FOUND,
- * DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, READ_ONLY, DATABASE_DOWN.
+ * DUPLICATE, ADMIN_ONLY, NOT_AVAILABLE, INVALID_REQUEST if the user may not take the service away, READ_ONLY, DATABASE_DOWN.
  */
 export async function changeSubscriber(
   deps: Pick<SubscriberDeps, 'subscribers' | 'seal' | 'calendar'>,
@@ -46,8 +48,16 @@ export async function changeSubscriber(
   { row_version: rowVersion, ...body }: ChangeSubscriberBody,
 ): Promise<Subscriber> {
   const target = { id, rowVersion, owner: ownerOf(user) };
-  return deps.subscribers.update(target, await toStoredValues(deps, user, body), user.username);
+  const values = await toStoredValues(deps, user, body);
+  if (body.service_id === null && !mayOmitService(user)) {
+    if ((await deps.subscribers.find(id, target.owner)).service_id !== null) throw missingService();
+    // It has none already. Leaving the column out also keeps a service that somebody sets at this moment.
+    delete values.service_id;
+  }
+  return deps.subscribers.update(target, values, user.username);
 }
+
+const missingService = (): Fault => new Fault('INVALID_REQUEST', serviceNeeded().sentence, { field: 'service_id' });
 
 /**
  * Returns the columns for what a person sent. Faults: ADMIN_ONLY when a reseller sets `reseller_id` or `fixed_ip`,

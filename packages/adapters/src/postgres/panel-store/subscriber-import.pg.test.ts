@@ -33,6 +33,7 @@ function importFile(
       options: { dry_run: false, update: true, ...options },
       actor: 'admin',
       owner,
+      mayOmitService: owner === null,
       onProgress: () => undefined,
     },
   );

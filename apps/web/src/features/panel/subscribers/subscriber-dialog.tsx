@@ -4,7 +4,7 @@ import { useController, useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { canSeeAll, useMe } from '../../../api/session.ts';
+import { canSeeAll, isAdmin, useMe } from '../../../api/session.ts';
 import { typedTimeText } from '../../../api/typed-fields.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { DayTimeField } from '../../../ui/day-fields.tsx';
@@ -15,6 +15,7 @@ import { WhenItApplies } from '../when-it-applies.tsx';
 import { noServiceText } from './sign-in-words.ts';
 import {
   createBody,
+  NO_SERVICE,
   subscriberFormSchema,
   valuesOf,
   type SubscriberOutput,
@@ -115,6 +116,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
   const serviceId = useWatch({ control: form.control, name: 'service_id' });
   const { field: expiry } = useController({ control: form.control, name: 'expires_at' });
   const isNew = row === null;
+  const mayOmitService = isAdmin(me) || row?.service_id === null;
   return (
     <div className="grid items-start gap-4 sm:grid-cols-2">
       <TextField
@@ -133,14 +135,17 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
       />
       <SelectField
         label={t`Service`}
-        hint={serviceId === '' ? noServiceText(expiry.value !== '') : undefined}
+        hint={serviceId === NO_SERVICE ? noServiceText(expiry.value !== '') : undefined}
         error={errors.service_id?.message}
         {...register('service_id')}
       >
+        {isNew ? <option value="">{t`Choose…`}</option> : null}
         <Choices choices={services} />
+        {mayOmitService ? <option value={NO_SERVICE}>{t`none`}</option> : null}
       </SelectField>
       {seesAll ? (
         <SelectField label={t`Reseller`} error={errors.reseller_id?.message} {...register('reseller_id')}>
+          <option value="">{t`none`}</option>
           <Choices choices={resellers} />
         </SelectField>
       ) : null}
@@ -180,7 +185,6 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
 function Choices({ choices }: { choices: readonly Choice[] }) {
   return (
     <>
-      <option value="">{t`none`}</option>
       {choices.map((choice) => (
         <option key={choice.id} value={choice.id} dir="auto">
           {choice.name}

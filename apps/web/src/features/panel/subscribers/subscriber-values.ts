@@ -1,4 +1,5 @@
 /** The values of the subscriber form, and how they become a request. */
+import { t } from '@lingui/core/macro';
 import type { BodyInputOf } from '@proxpanel/contracts/api/endpoints';
 import { fixedIpSchema } from '@proxpanel/contracts/panel/fixed-ip';
 import { subscriberNameSchema } from '@proxpanel/contracts/values/name';
@@ -11,10 +12,16 @@ import { z } from 'zod';
 import { textAreaText } from '../../../ui/field.tsx';
 import { chosenId, dayTimeValue, optionalTime, unlessEmpty } from '../../../api/typed-fields.ts';
 
+/** A choice of its own, because it gives no speed limit and no end. An empty value means that nothing is chosen yet. */
+export const NO_SERVICE = 'none';
+
 export const subscriberFormSchema = z.object({
   username: subscriberNameSchema,
   password: unlessEmpty(subscriberPasswordSchema),
-  service_id: chosenId,
+  service_id: z
+    .string()
+    .min(1, { error: () => t`Choose a service.` })
+    .transform((text) => (text === NO_SERVICE ? null : Number(text))),
   reseller_id: chosenId,
   expires_at: optionalTime,
   fixed_ip: z
@@ -28,8 +35,6 @@ export const subscriberFormSchema = z.object({
 export type SubscriberValues = z.input<typeof subscriberFormSchema>;
 export type SubscriberOutput = z.output<typeof subscriberFormSchema>;
 
-const idText = (id: number | null): string => (id === null ? '' : String(id));
-
 /**
  * Returns the form's first values. The server never sends the password, so its field is empty. Empty keeps the old password.
  */
@@ -37,8 +42,8 @@ export function valuesOf(subscriber: Subscriber | null): SubscriberValues {
   return {
     username: subscriber?.username ?? '',
     password: '',
-    service_id: idText(subscriber?.service_id ?? null),
-    reseller_id: idText(subscriber?.reseller_id ?? null),
+    service_id: subscriber === null ? '' : String(subscriber.service_id ?? NO_SERVICE),
+    reseller_id: String(subscriber?.reseller_id ?? ''),
     expires_at: dayTimeValue(subscriber?.expires_at ?? null),
     fixed_ip: subscriber?.fixed_ip ?? '',
     is_active: subscriber?.is_active ?? true,
