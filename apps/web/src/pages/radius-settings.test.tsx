@@ -32,3 +32,22 @@ test('the RADIUS form names bad values, and sends only what has changed', async 
     .poll(() => sent)
     .toEqual([{ row_version: 0, interim_interval_seconds: 305, router_logins: ['noc', 'ali', 'omar'] }]);
 });
+
+test('the time zone has a card of its own', async () => {
+  const sent: unknown[] = [];
+  server.use(
+    signedInAs('admin'),
+    http.patch('/api/settings/radius', async ({ request }) => {
+      sent.push(await request.json());
+      return HttpResponse.json(radiusSettings());
+    }),
+  );
+  const user = openPanel('/settings/company');
+  const card = within(await screen.findByRole('region', { name: 'Time zone' }));
+  card.getByText('UTC');
+  await user.click(card.getByRole('button', { name: 'Change time zone' }));
+  const zone = within(screen.getByRole('dialog')).getByLabelText('Time zone');
+  await user.clear(zone);
+  await user.type(zone, 'Asia/Beirut{Enter}');
+  await expect.poll(() => sent).toEqual([{ row_version: 0, time_zone: 'Asia/Beirut' }]);
+});

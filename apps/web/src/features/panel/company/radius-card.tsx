@@ -5,20 +5,16 @@ import { useState } from 'react';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';
-import { notLoaded } from '../../../api/not-loaded.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { NotLoaded } from '../../../ui/loaded.tsx';
 import { typedAmount } from '../../../api/typed-fields.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
 
 const wire = changeRadiusSettingsBodySchema.shape;
 const radiusSchema = z.object({
-  time_zone: wire.time_zone.unwrap(),
   interim_interval_seconds: typedAmount(0, () => t`The interval is 60 to 86400 seconds.`).pipe(
     wire.interim_interval_seconds.unwrap(),
   ),
@@ -34,7 +30,6 @@ type RadiusValues = z.input<typeof radiusSchema>;
 
 function valuesOf(row: ReplyOf<'readRadiusSettings'> | null): RadiusValues {
   return {
-    time_zone: row?.settings.time_zone ?? '',
     interim_interval_seconds: String(row?.settings.interim_interval_seconds ?? ''),
     router_logins: row?.settings.router_logins.join(', ') ?? '',
   };
@@ -42,22 +37,19 @@ function valuesOf(row: ReplyOf<'readRadiusSettings'> | null): RadiusValues {
 
 function said(values: RadiusValues): [string, string][] {
   return [
-    [t`Time zone`, values.time_zone],
     [t`Interim interval (seconds)`, values.interim_interval_seconds],
     [t`Router logins`, values.router_logins],
   ];
 }
 
 /** Shows the settings that RADIUS uses on every server, and lets an admin change them. */
-export function RadiusCard() {
+export function RadiusCard({ row }: { row: ReplyOf<'readRadiusSettings'> }) {
   const [isOpen, setIsOpen] = useState(false);
   const { reasons } = useWrites();
-  const settings = useApiQuery('readRadiusSettings');
-  if (settings.data === undefined) return <NotLoaded {...notLoaded(settings)} />;
   return (
     <Card title={t`RADIUS`}>
       <dl className="mb-4 grid gap-x-6 gap-y-3 sm:grid-cols-3">
-        {said(valuesOf(settings.data)).map(([label, value]) => (
+        {said(valuesOf(row)).map(([label, value]) => (
           <Fact key={label} label={label}>
             {value === '' ? t`none` : <bdi>{value}</bdi>}
           </Fact>
@@ -73,7 +65,7 @@ export function RadiusCard() {
       </WriteButton>
       {isOpen ? (
         <RadiusDialog
-          row={settings.data}
+          row={row}
           onClose={() => {
             setIsOpen(false);
           }}
@@ -106,14 +98,6 @@ function RadiusDialog({ row, onClose }: { row: ReplyOf<'readRadiusSettings'>; on
       {...dialog}
       onClose={onClose}
     >
-      <TextField
-        label={t`Time zone`}
-        hint={t`For bandwidth rules, quota days and validity.`}
-        placeholder="Asia/Baghdad"
-        dir="ltr"
-        error={errors.time_zone?.message}
-        {...form.register('time_zone')}
-      />
       <TextField
         label={t`Interim interval (seconds)`}
         hint={t`How often routers report each session's traffic.`}
