@@ -1,4 +1,4 @@
--- The panel's database after the migration 0037_journal_passwords, as PostgreSQL 18 prints it.
+-- The panel's database after the migration 0038_currency, as PostgreSQL 18 prints it.
 -- Generated from src/postgres/migrations. Do not edit it: add a migration, and then run this in the repository's root:
 --
 --   vitest run --project real migrations/schema --update
@@ -352,6 +352,7 @@ CREATE TABLE invoices (
   due_at timestamp(3) with time zone,
   row_version integer NOT NULL DEFAULT 0,
   service_name text,
+  currency text NOT NULL DEFAULT panel_currency(),
   CONSTRAINT invoices_pkey PRIMARY KEY (id),
   CONSTRAINT invoices_subscriber_id_fkey FOREIGN KEY (subscriber_id) REFERENCES subscribers(id) ON DELETE SET NULL,
   CONSTRAINT invoices_amount_minor_check CHECK (amount_minor >= 0),
@@ -583,6 +584,7 @@ CREATE TABLE reseller_transactions (
   note text NOT NULL,
   actor text NOT NULL,
   at timestamp(3) with time zone NOT NULL DEFAULT now(),
+  currency text NOT NULL DEFAULT panel_currency(),
   CONSTRAINT reseller_transactions_pkey PRIMARY KEY (id),
   CONSTRAINT reseller_transactions_reseller_id_fkey FOREIGN KEY (reseller_id) REFERENCES users(id),
   CONSTRAINT reseller_transactions_amount_minor_check CHECK (amount_minor <> 0)
@@ -1187,6 +1189,13 @@ AS $function$
     RETURN NULL;
   END $function$;
 REVOKE ALL ON FUNCTION panel_count_session() FROM PUBLIC;
+
+CREATE FUNCTION panel_currency()
+ RETURNS text
+ LANGUAGE sql
+ STABLE SECURITY DEFINER
+ SET search_path TO 'public', 'pg_temp'
+AS $function$SELECT currency FROM panel_settings$function$;
 
 CREATE FUNCTION panel_date_postauth()
  RETURNS trigger

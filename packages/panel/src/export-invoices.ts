@@ -3,7 +3,7 @@ import type { InvoiceFilters } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
 import type { WriteTime } from './business-time.ts';
 import { csvFile } from './csv.ts';
-import type { RecordStore, SettingsStore } from './ports.ts';
+import type { RecordStore } from './ports.ts';
 
 const COLUMNS = [
   'number',
@@ -19,20 +19,17 @@ const COLUMNS = [
 
 interface ExportDeps {
   readonly records: Pick<RecordStore, 'streamInvoices'>;
-  readonly settings: Pick<SettingsStore, 'read'>;
 }
 
 /** Faults while it runs: DATABASE_DOWN. */
 export async function* exportInvoices(
-  { records, settings }: ExportDeps,
+  { records }: ExportDeps,
   filters: InvoiceFilters,
   writeTime: WriteTime,
 ): AsyncGenerator<string> {
-  const { currency } = (await settings.read()).settings;
   yield* csvFile(COLUMNS, records.streamInvoices(filters), {
     number: (invoice) => invoiceNumberOf(invoice.id),
     amount: (invoice) => (invoice.amount_minor / 100).toFixed(2),
-    currency: () => currency,
     issued_at: (invoice) => writeTime(invoice.issued_at),
     due_at: (invoice) => (invoice.due_at === null ? null : writeTime(invoice.due_at)),
   });

@@ -172,7 +172,7 @@ export interface ResellerStore {
   ): Promise<Reseller>;
 }
 
-export type ExportedInvoice = Omit<Invoice, 'number' | 'row_version'>;
+export type ExportedInvoice = Omit<Invoice, 'number' | 'row_version'> & { readonly currency: string };
 
 /**
  * The lists have the newest rows first. A cursor marks the last row of the previous page, and the next page begins after it.
@@ -182,15 +182,19 @@ export interface RecordStore {
   listAudit(query: ListAuditQuery): Promise<ReplyOf<'listAudit'>>;
   listAuditActors(): Promise<string[]>;
   listTransactions(query: PageQuery): Promise<ReplyOf<'listTransactions'>>;
-  /** Throws INVALID_REQUEST when there is no such reseller. */
-  insertTransaction(body: BodyOf<'createTransaction'>, actor: string): Promise<ReplyOf<'createTransaction'>>;
+  /** Throws INVALID_REQUEST when there is no such reseller, and ROW_CHANGED when the company has another currency. */
+  insertTransaction(
+    body: BodyOf<'createTransaction'>,
+    actor: string,
+    expectedCurrency?: string,
+  ): Promise<ReplyOf<'createTransaction'>>;
   listInvoices(query: ListInvoicesQuery): Promise<ReplyOf<'listInvoices'>>;
   /** Returns all matching invoices in batches, newest first. Stops reading when the caller stops. */
   streamInvoices(filters: InvoiceFilters): AsyncIterable<readonly ExportedInvoice[]>;
   totalInvoices(filters: InvoiceFilters): Promise<InvoiceTotals>;
   findInvoice(id: number): Promise<Invoice>;
-  /** Throws INVALID_REQUEST when there is no such subscriber. */
-  insertInvoice(body: BodyOf<'createInvoice'>, actor: string): Promise<Invoice>;
+  /** Throws INVALID_REQUEST when there is no such subscriber, and ROW_CHANGED when the company has another currency. */
+  insertInvoice(body: BodyOf<'createInvoice'>, actor: string, expectedCurrency?: string): Promise<Invoice>;
   updateInvoice(id: number, body: BodyOf<'changeInvoice'>, actor: string): Promise<Invoice>;
 }
 

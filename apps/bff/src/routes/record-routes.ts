@@ -29,15 +29,17 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   register('listAudit', ({ query }) => records.listAudit(query));
   register('listAuditActors', async () => ({ actors: await records.listAuditActors() }));
   register('listTransactions', ({ query }) => records.listTransactions(query));
-  register('createTransaction', ({ user, body }) => records.insertTransaction(body, user.username));
+  register('createTransaction', ({ user, body, query }) =>
+    records.insertTransaction(body, user.username, query.expected_currency),
+  );
   register('listInvoices', ({ query }) => records.listInvoices(query));
   register('invoiceTotals', ({ query }) => records.totalInvoices(query));
   register('exportInvoices', async ({ query }) =>
     csvReply(deps, { name: 'invoices', query, write: (writeTime) => exportInvoices(deps, query, writeTime) }),
   );
-  register('createInvoice', async ({ user, body }) => {
+  register('createInvoice', async ({ user, body, query }) => {
     const dueAt = body.due_at === null ? null : await resolveTime(deps.calendar, body.due_at);
-    return records.insertInvoice({ ...body, due_at: dueAt }, user.username);
+    return records.insertInvoice({ ...body, due_at: dueAt }, user.username, query.expected_currency);
   });
   register('readInvoice', ({ params }) => records.findInvoice(idOfPath(params.id, 'invoice')));
   register('changeInvoice', ({ user, params, body }) =>

@@ -174,6 +174,8 @@ export function reseller(changes: Partial<Reseller> = {}): Reseller {
     is_active: true,
     subscriber_count: 12,
     balance_minor: -505,
+    currency: 'EUR',
+    other_balances: [],
     created_at: agoIso(90 * DAY_MS),
     row_version: 1,
     ...changes,
@@ -188,6 +190,7 @@ export function invoice(changes: Partial<Invoice> = {}): Invoice {
     subscriber_name: 'amina',
     service_name: 'Silver',
     amount_minor: 1_999,
+    currency: 'EUR',
     status: 'open',
     issued_at: agoIso(DAY_MS),
     due_at: null,
@@ -198,7 +201,7 @@ export function invoice(changes: Partial<Invoice> = {}): Invoice {
 
 export function invoiceTotals(changes: Partial<InvoiceTotals> = {}): InvoiceTotals {
   const none = { count: 0, amount_minor: 0 };
-  return { open: none, paid: none, cancelled: none, ...changes };
+  return { currency: 'EUR', open: none, paid: none, cancelled: none, other_currencies: [], ...changes };
 }
 
 export function signInOutlook(speed: Partial<SignInSpeed> = {}, changes: Partial<SignInOutlook> = {}): SignInOutlook {

@@ -32,5 +32,15 @@ export const exportInvoicesQuerySchema = invoiceFiltersSchema.extend({ local_tim
 
 /** Not `z.int()`, because a sum can exceed 2^53. It is rounded then. */
 const totalSchema = z.object({ count: z.int().nonnegative(), amount_minor: z.number().nonnegative() });
-export const invoiceTotalsSchema = z.object({ open: totalSchema, paid: totalSchema, cancelled: totalSchema });
+const currencyTotalsSchema = z.object({
+  currency: z.string(),
+  open: totalSchema,
+  paid: totalSchema,
+  cancelled: totalSchema,
+});
+export type CurrencyTotals = z.infer<typeof currencyTotalsSchema>;
+/** The counts and sums at the top are those of the invoices in the company's present currency. */
+export const invoiceTotalsSchema = currencyTotalsSchema.extend({
+  other_currencies: z.array(currencyTotalsSchema).describe('The matching invoices in former currencies.'),
+});
 export type InvoiceTotals = z.infer<typeof invoiceTotalsSchema>;

@@ -36,12 +36,25 @@ export const auditEntrySchema = z.object({
 export type AuditEntry = z.infer<typeof auditEntrySchema>;
 export const auditPageReplySchema = pageOf(auditEntrySchema);
 
+const currencyCodeSchema = z.string().regex(/^[A-Z]{3}$/, 'A currency is three capital letters, such as EUR.');
+const ownCurrencySchema = z
+  .string()
+  .optional()
+  .describe("The company's currency when the row was made. Missing only if a main with 2.2.0 has saved it.");
+/** Not in the body, where a main with 2.2.0 would refuse it. */
+export const expectedCurrencyQuerySchema = z.object({
+  expected_currency: currencyCodeSchema
+    .optional()
+    .describe('The currency in which the amount is meant. If the company has another one, the reply is ROW_CHANGED.'),
+});
+
 export const transactionSchema = z.object({
   id: z.int(),
   reseller_id: z.int(),
   reseller_name: z.string(),
   /** Positive: the reseller has paid. Negative: the reseller owes money. */
   amount_minor: moneySchema,
+  currency: ownCurrencySchema,
   note: z.string(),
   actor: z.string(),
   at: timestampSchema,
@@ -69,6 +82,7 @@ export const invoiceSchema = z.object({
   /** The subscriber's service at that time. null or missing: it had none, or an older panel made the invoice. */
   service_name: z.string().nullable().optional(),
   amount_minor: priceSchema,
+  currency: ownCurrencySchema,
   status: invoiceStatusSchema,
   issued_at: timestampSchema,
   due_at: timestampSchema.nullable(),
@@ -139,10 +153,11 @@ export const changePanelSettingsBodySchema = z
   .object({
     row_version: rowVersionSchema,
     company_name: lineSchema('The company', 100).optional(),
-    currency: z
-      .string()
-      .regex(/^[A-Z]{3}$/, 'A currency is three capital letters, such as EUR.')
-      .optional(),
+    currency: currencyCodeSchema.optional(),
+    relabel: z
+      .boolean()
+      .optional()
+      .describe('True: the present currency was a wrong label, so its invoices and payments get the new `currency`.'),
     support_contact: textSchema('The contact', 200).optional(),
   })
   .strict();

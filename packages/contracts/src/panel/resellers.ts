@@ -9,8 +9,14 @@ export const resellerSchema = z.object({
   display_name: z.string(),
   is_active: z.boolean(),
   subscriber_count: z.int(),
-  /** Sum of all transactions, in minor units (for example cents). So it may be higher than the limit for one of them. */
+  /** Sum of the transactions in `currency`, in minor units (for example cents). So it may be higher than the limit for one of them. */
   balance_minor: z.int(),
+  /** The company's present currency. This and the next field are missing only if a main with 2.2.0 has saved the reseller. */
+  currency: z.string().optional(),
+  other_balances: z
+    .array(z.object({ currency: z.string(), balance_minor: z.int() }))
+    .optional()
+    .describe('The balances in former currencies, unless they are zero.'),
   created_at: timestampSchema,
   row_version: rowVersionSchema,
 });

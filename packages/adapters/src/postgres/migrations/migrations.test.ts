@@ -46,6 +46,7 @@ const frozen: Readonly<Record<string, string>> = {
   '0035_ambiguous_dates': '7498840c50b2218bdf88d4ab9a9fbfb006f403751efbeb0ac6c467a7d64f3beb',
   '0036_chosen_time_zone': 'eabe62aed4c49b226f036cd05f433bb4a686fb41a58987be3c23956771b6bb27',
   '0037_journal_passwords': '27fb625e3bb6d2f1c145de2b012362e32ff35a1319e0bf225a1c59b2cb934f8a',
+  '0038_currency': 'b6c44edcabf761c9f682511a2071f28fac09668c90b4e3c14ffcfc33a521bfd5',
 };
 
 async function hashOf(migration: Migration): Promise<string> {

@@ -11,6 +11,7 @@ import type { Connections } from '../connections/connection.ts';
 import { sqlState } from '../connections/faults.ts';
 import { AMBIGUOUS_DATES } from './ambiguous-dates.ts';
 import { COA } from './coa.ts';
+import { CURRENCY } from './currency.ts';
 import { FIXED_IP } from './fixed-ip.ts';
 import { JOURNAL, JOURNAL_PASSWORDS } from './journal.ts';
 import { KNOWN_SPEEDS } from './known-speeds.ts';
@@ -492,5 +493,8 @@ export const migrations: Readonly<Record<string, Migration>> = {
   },
   '0037_journal_passwords': {
     up: (db) => runStatements(db, ...JOURNAL_PASSWORDS),
+  },
+  '0038_currency': {
+    up: (db) => runStatements(db, LIMIT_LOCK_WAIT, ...CURRENCY),
   },
 };

@@ -6,7 +6,6 @@ import type { RecordStore } from '@proxpanel/panel/ports';
 import { HOSTILE_TEXTS, startPanelDatabase, type PanelDatabase } from '../testing/panel-database.ts';
 import { writeCursor } from './cursor.ts';
 import { createRecordStore } from './records.ts';
-import { createSettingsStore } from './settings.ts';
 
 let database: PanelDatabase;
 let records: RecordStore;
@@ -51,8 +50,8 @@ test.each([
   ...HOSTILE_TEXTS.map((search): [object, number[]] => [{ search }, []]),
 ])('%j finds the invoices %j, and totals as many', async (query, ids) => {
   expect((await list(query)).rows.map(({ id }) => id)).toEqual(ids);
-  const totals = Object.values(await records.totalInvoices(invoiceFiltersSchema.parse(query)));
-  expect(totals.reduce((sum, { count }) => sum + count, 0)).toBe(ids.length);
+  const { open, paid, cancelled } = await records.totalInvoices(invoiceFiltersSchema.parse(query));
+  expect(open.count + paid.count + cancelled.count).toBe(ids.length);
 });
 
 test.each([
@@ -66,6 +65,8 @@ test.each([
 
 test('totals are by status, also beyond the largest safe integer', async () => {
   expect(await records.totalInvoices({ from: '2026-01-01' })).toEqual({
+    currency: 'EUR',
+    other_currencies: [],
     open: { count: 2, amount_minor: 2_045 },
     paid: { count: 2, amount_minor: 1_005 },
     cancelled: { count: 1, amount_minor: 300 },
@@ -96,8 +97,9 @@ test('a cursor of another order, or with a broken time, is refused', async () =>
 });
 
 test('the export has amounts in major units, and no formula', async () => {
-  const deps = { records, settings: createSettingsStore(database.panel) };
-  const text = (await Readable.from(exportInvoices(deps, { status: 'open', from: '2026-01-01' })).toArray()).join('');
+  const text = (
+    await Readable.from(exportInvoices({ records }, { status: 'open', from: '2026-01-01' })).toArray()
+  ).join('');
   expect(text.split('\r\n')).toEqual([
     'number,subscriber_id,subscriber_name,service_name,amount,currency,status,issued_at,due_at',
     "INV-000004,,'=gone,,0.40,EUR,open,2026-02-28T22:00:00.000Z,",

@@ -2,6 +2,7 @@
 import { sql, type RawBuilder, type SqlBool } from 'kysely';
 import {
   invoiceIdOf,
+  type CurrencyTotals,
   type InvoiceFilters,
   type InvoiceTotals,
   type ListInvoicesQuery,
@@ -13,8 +14,9 @@ import type { DatabasePool } from '../connections/pool.ts';
 import { INVOICE_NAME } from '../migrations/search-indexes.ts';
 import { withinDays } from './business-calendar.ts';
 import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
+import { currencyOf, readCurrency, withCurrency } from './currency.ts';
 import { readNewestFirst, type PageClauses } from './newest-first.ts';
-import { columnOrNull, readColumns, type ColumnKinds } from './read-columns.ts';
+import { readColumns, type ColumnKinds } from './read-columns.ts';
 import { conditions } from './subscriber-queries.ts';
 
 /**
@@ -31,6 +33,7 @@ const EXPORTED_COLUMNS: ColumnKinds<ExportedInvoice> = {
   subscriber_name: 'plain',
   service_name: 'plain',
   amount_minor: 'plain',
+  currency: 'plain',
   status: 'plain',
   issued_at: 'time',
   due_at: 'time',
@@ -99,7 +102,7 @@ function readPage(db: Db, parts: readonly Condition[], page: PageQuery, amongNew
             .where(amongNewest)
             .orderBy(orderBy)
             .limit(limit);
-    return (await matching.execute()).map(withNumber);
+    return (await withCurrency(db, await matching.execute())).map(withNumber);
   });
 }
 
@@ -123,10 +126,10 @@ export function listInvoices(panel: DatabasePool, query: ListInvoicesQuery): Pro
 /** Each batch is a query of its own, so none stays open if the caller reads slowly. */
 export async function* streamInvoices(panel: DatabasePool, filters: InvoiceFilters): AsyncGenerator<ExportedInvoice[]> {
   const parts = await panel.guard(() => conditionsOf(panel, filters));
-  const serviceName = await columnOrNull(panel, 'invoices', 'service_name');
+  const currency = await panel.guard(() => currencyOf(panel.db, 'invoices'));
   const read = ({ after, orderBy, limit }: PageClauses): Promise<ExportedInvoice[]> => {
     const query = sql`
-      SELECT id, subscriber_id, subscriber_name, ${serviceName} AS service_name, amount_minor, status, issued_at, due_at
+      SELECT id, subscriber_id, subscriber_name, service_name, amount_minor, ${currency} AS currency, status, issued_at, due_at
         FROM invoices WHERE ${allOf([...parts, after])} ORDER BY ${orderBy} LIMIT ${limit}`;
     return readColumns(panel, query, EXPORTED_COLUMNS);
   };
@@ -139,14 +142,25 @@ export async function* streamInvoices(panel: DatabasePool, filters: InvoiceFilte
   } while (cursor !== undefined);
 }
 
+type Total = Pick<Invoice, 'status' | 'amount_minor'> & { currency: string; count: number };
+
 export function totalInvoices(panel: DatabasePool, filters: InvoiceFilters): Promise<InvoiceTotals> {
+  const { db } = panel;
   return panel.guard(async () => {
-    const { rows } = await sql<Pick<Invoice, 'status' | 'amount_minor'> & { count: number }>`
-      SELECT status, count(*) AS count, sum(amount_minor)::float8 AS amount_minor
-        FROM invoices WHERE ${allOf(await conditionsOf(panel, filters))} GROUP BY status`.execute(panel.db);
-    const none = { count: 0, amount_minor: 0 };
-    const totals: InvoiceTotals = { open: none, paid: none, cancelled: none };
-    for (const { status, ...total } of rows) totals[status] = total;
-    return totals;
+    const { rows } = await sql<Total>`
+      SELECT ${await currencyOf(db, 'invoices')} AS currency, status, count(*) AS count, sum(amount_minor)::float8 AS amount_minor
+        FROM invoices WHERE ${allOf(await conditionsOf(panel, filters))} GROUP BY 1, status`.execute(db);
+    const present = await readCurrency(db);
+    const others = new Set(rows.map(({ currency }) => currency)).difference(new Set([present]));
+    return { ...totalsIn(present, rows), other_currencies: [...others].toSorted().map((each) => totalsIn(each, rows)) };
   });
+}
+
+function totalsIn(currency: string, rows: readonly Total[]): CurrencyTotals {
+  const none = { count: 0, amount_minor: 0 };
+  const totals: CurrencyTotals = { currency, open: none, paid: none, cancelled: none };
+  for (const { status, count, amount_minor } of rows.filter((row) => row.currency === currency)) {
+    totals[status] = { count, amount_minor };
+  }
+  return totals;
 }

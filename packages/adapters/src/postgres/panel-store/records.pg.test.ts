@@ -60,7 +60,7 @@ test('a transaction is kept as it was made, with its actor and its audit row', a
         action: 'create',
         entity: 'transaction',
         entity_id: String(made.id),
-        changes: { reseller_id: reseller, amount_minor: -1_000_000_000_000, note },
+        changes: { reseller_id: reseller, amount_minor: -1_000_000_000_000, currency: 'EUR', note },
       },
     ]);
   }
@@ -103,7 +103,7 @@ test('an invoice outlives its subscriber under the name of its day, and its numb
     [
       'create',
       'invoice',
-      { ...body, subscriber_name: 'payer', service_name: null, due_at: '2026-12-31T00:00:00.000Z' },
+      { ...body, subscriber_name: 'payer', service_name: null, currency: 'EUR', due_at: '2026-12-31T00:00:00.000Z' },
     ],
     ['create', 'invoice', expect.anything()],
     ['change', 'invoice', { status: ['open', 'paid'] }],

@@ -1,8 +1,10 @@
 /** Reads and writes transactions, invoices and the audit log. These lists only grow, and the newest rows are read first. */
+import type { RawBuilder } from 'kysely';
 import { Fault } from '@proxpanel/contracts/fault';
 import type { RecordStore } from '@proxpanel/panel/ports';
 import { bePatient, withAuditRow, differences, requireRow, requireSameVersion, type Changing } from './audit.ts';
 import { listAudit, listAuditActors } from './audit-search.ts';
+import { currencyOf, readCurrency, requireCurrency, withCurrency } from './currency.ts';
 import { listInvoices, streamInvoices, totalInvoices, withNumber } from './invoice-search.ts';
 import { refuseLockedSubscriber } from './lock-waits.ts';
 import { readNewestFirst } from './newest-first.ts';
@@ -18,12 +20,13 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
     listAudit: (query) => listAudit(panel, query),
     listAuditActors: () => listAuditActors(panel),
     listTransactions: (query) =>
-      panel.guard(() =>
-        readNewestFirst({ name: 'transactions' }, query, ({ after, orderBy, limit }) =>
-          db.selectFrom(transactions(db).as('paid')).selectAll().where(after).orderBy(orderBy).limit(limit).execute(),
-        ),
-      ),
-    insertTransaction: (body, actor) =>
+      panel.guard(async () => {
+        const paid = transactions(db, await currencyOf(db, 'reseller_transactions')).as('paid');
+        return readNewestFirst({ name: 'transactions' }, query, ({ after, orderBy, limit }) =>
+          db.selectFrom(paid).selectAll().where(after).orderBy(orderBy).limit(limit).execute(),
+        );
+      }),
+    insertTransaction: (body, actor, expectedCurrency) =>
       withAuditRow(panel, async (change, audit) => {
         await requireReseller(change, body.reseller_id);
         const { id } = await change
@@ -31,25 +34,32 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
           .values({ ...body, actor })
           .returning('id')
           .executeTakeFirstOrThrow();
-        await audit({ actor, action: 'create', entity: 'transaction', entityId: id, changes: body });
-        return requireRow(
-          await transactions(change).where('reseller_transactions.id', '=', id).executeTakeFirst(),
-          'transaction',
-        );
+        const made = await transactions(change, await currencyOf(change, 'reseller_transactions'))
+          .where('reseller_transactions.id', '=', id)
+          .executeTakeFirstOrThrow();
+        requireCurrency(expectedCurrency, made.currency);
+        const changes = { ...body, currency: made.currency };
+        await audit({ actor, action: 'create', entity: 'transaction', entityId: id, changes });
+        return made;
       }),
     listInvoices: (query) => listInvoices(panel, query),
     streamInvoices: (filters) => streamInvoices(panel, filters),
     totalInvoices: (filters) => totalInvoices(panel, filters),
     findInvoice: (id) => panel.guard(() => invoiceWith(db, id)),
-    insertInvoice: (body, actor) =>
+    insertInvoice: (body, actor, expectedCurrency) =>
       withAuditRow(panel, async (change, audit) => {
         const names = await namesForInvoice(change, body.subscriber_id);
-        // A repeat after the insert would skip an invoice number.
+        // A refusal or a repeat after the insert would skip an invoice number.
+        if (expectedCurrency !== undefined) requireCurrency(expectedCurrency, await readCurrency(change));
         await bePatient(change);
         const values = { ...body, ...names, due_at: asWritten(body.due_at) };
         const { id } = await change.insertInto('invoices').values(values).returning('id').executeTakeFirstOrThrow();
-        await audit({ actor, action: 'create', entity: 'invoice', entityId: id, changes: values });
-        return invoiceWith(change, id);
+        const made = await invoiceWith(change, id);
+        // The currency may have changed while the insert waited for a lock.
+        requireCurrency(expectedCurrency, made.currency);
+        const changes = { ...values, currency: made.currency };
+        await audit({ actor, action: 'create', entity: 'invoice', entityId: id, changes });
+        return made;
       }),
     updateInvoice: (id, { row_version: seen, ...values }, actor) =>
       withAuditRow(panel, async (change, audit) => {
@@ -70,7 +80,7 @@ export function createRecordStore(panel: DatabasePool): RecordStore {
   };
 }
 
-function transactions(db: Db) {
+function transactions(db: Db, currency: RawBuilder<string>) {
   return db
     .selectFrom('reseller_transactions')
     .innerJoin('users', 'users.id', 'reseller_transactions.reseller_id')
@@ -79,6 +89,7 @@ function transactions(db: Db) {
       'reseller_id',
       'users.username as reseller_name',
       'amount_minor',
+      currency.as('currency'),
       'note',
       'actor',
       'at',
@@ -86,7 +97,7 @@ function transactions(db: Db) {
 }
 
 async function invoiceWith(db: Db, id: number) {
-  const row = await db.selectFrom('invoices').selectAll().where('id', '=', id).executeTakeFirst();
+  const [row] = await withCurrency(db, await db.selectFrom('invoices').selectAll().where('id', '=', id).execute());
   return withNumber(requireRow(row, 'invoice'));
 }
 

@@ -20,6 +20,7 @@ import {
   withoutSecrets,
   type Changing,
 } from './audit.ts';
+import { withBalances } from './balances.ts';
 import { endSessions, sessionsFromAfter } from './end-sessions.ts';
 import type { DatabasePool } from '../connections/pool.ts';
 import type { Tables } from '../connections/tables.ts';
@@ -191,7 +192,7 @@ export async function requireReseller(db: Db, id: number | null | undefined): Pr
 export function createResellerStore(panel: DatabasePool): ResellerStore {
   const { db } = panel;
   return {
-    list: () => panel.guard(() => resellers(db).orderBy('users.username').execute()),
+    list: () => panel.guard(async () => withBalances(db, await resellers(db).orderBy('users.username').execute())),
     idOf: (username) =>
       panel.guard(async () => {
         const row = await db.selectFrom('users').select('id').where('username', '=', username).executeTakeFirst();
@@ -247,14 +248,12 @@ function resellers(db: Db) {
       sql<string>`coalesce(nullif(users.display_name, ''), users.username)`.as('display_name'),
       'users.is_active',
       sql<number>`coalesce(reseller_counts.subscribers, 0)`.as('subscriber_count'),
-      sql<number>`(SELECT coalesce(sum(amount_minor), 0)::bigint FROM reseller_transactions WHERE reseller_id = users.id)`.as(
-        'balance_minor',
-      ),
       'users.created_at',
       'users.row_version',
     ]);
 }
 
 async function resellerWith(db: Db, id: number): Promise<Reseller> {
-  return requireRow(await resellers(db).where('users.id', '=', id).executeTakeFirst(), 'reseller');
+  const [reseller] = await withBalances(db, await resellers(db).where('users.id', '=', id).execute());
+  return requireRow(reseller, 'reseller');
 }

@@ -2,7 +2,7 @@
 import type { PostgresServer } from '@proxpanel/testbed/postgres-server';
 
 /** These only read, and return nothing secret. FreeRADIUS, the panel's role and the views need them. */
-const INTENDED = ['panel_count_forks', 'panel_has_coa', 'panel_slow_rate', 'panel_time_zone'];
+const INTENDED = ['panel_count_forks', 'panel_currency', 'panel_has_coa', 'panel_slow_rate', 'panel_time_zone'];
 
 export async function findUnintendedPublicFunctions(server: Pick<PostgresServer, 'query'>): Promise<string[]> {
   const rows = await server.query<{ name: string }>(
