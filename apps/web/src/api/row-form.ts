@@ -73,6 +73,7 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
     });
   });
   const error = newer.error ?? save.error;
+  const isConflict = row !== null && isRowChanged(save.error);
   const isInline = save.error !== null && fieldAtFault(save.error, valuesOf(row)) !== null;
   return {
     form,
@@ -84,18 +85,17 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
       // Do not save a row without changes.
       reasons: row !== null && !isDirty ? [...reasons, t`Nothing is changed yet.`] : reasons,
       replaced,
-      conflict:
-        row !== null && isRowChanged(save.error)
-          ? {
-              sentence: wholeTextOf(save.error),
-              isLoading: newer.isPending,
-              loadNewer: () => {
-                newer.mutate(row);
-              },
-            }
-          : null,
+      conflict: isConflict
+        ? {
+            sentence: wholeTextOf(save.error),
+            isLoading: newer.isPending,
+            loadNewer: () => {
+              newer.mutate(row);
+            },
+          }
+        : null,
       // Show only errors that are not already shown beside a field or in the message about a conflict.
-      fault: newer.error === null && (isInline || isRowChanged(save.error)) ? null : shownFault(error),
+      fault: newer.error === null && (isInline || isConflict) ? null : shownFault(error),
     },
   };
 }

@@ -17,7 +17,7 @@ export function InvoicePage() {
 
 function Shown({ id }: { id: number }) {
   const invoice = useApiQuery('readInvoice', { params: { id } });
-  // Without the settings, the amount would be printed without its currency.
+  // Without the settings, it would be printed without the company's name.
   const company = useApiQuery('readPanelSettings');
   const isLoaded = invoice.data !== undefined && company.data !== undefined;
   useTitle(invoice.data?.number ?? t`Invoice`);

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { invoice, service, subscriber, subscriberPage } from '../testing/panel-fixtures.ts';
+import { invoice, invoiceTotals, service, subscriber, subscriberPage } from '../testing/panel-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
 
 serveInTests();
@@ -111,4 +111,34 @@ test('Paid can be undone', async () => {
   await user.click(await screen.findByRole('button', { name: 'Reopen INV-9' }));
   await screen.findByText('The invoice INV-9 is open.');
   expect(bodies).toEqual([{ row_version: 0, status: 'open' }]);
+});
+
+test('an invoice is listed, totalled and printed in its own currency', async () => {
+  const former = invoice({ currency: 'USD', amount_minor: 4_000 });
+  const inDollars = invoiceTotals({ currency: 'USD', open: { count: 1, amount_minor: 4_000 } });
+  const totals = invoiceTotals({ paid: { count: 2, amount_minor: 500 }, other_currencies: [inDollars] });
+  server.use(
+    http.get('/api/invoices', () => HttpResponse.json({ rows: [former], next: null })),
+    http.get('/api/invoices/9', () => HttpResponse.json(former)),
+    http.get('/api/invoice-totals', () => HttpResponse.json(totals)),
+  );
+  const user = openPanel('/invoices');
+  await screen.findByText('3 found Total: €5.00 Total: $40.00');
+  screen.getByRole('cell', { name: '$40.00' });
+  await user.click(screen.getByRole('link', { name: 'INV-9' }));
+  within(await screen.findByRole('article')).getByText('$40.00');
+});
+
+test('the form sends the currency that it shows, and says so if the company has another one by then', async () => {
+  server.use(
+    http.post('/api/invoices', ({ request }) => {
+      const expected = new URL(request.url).searchParams.get('expected_currency');
+      return refusal(409, 'ROW_CHANGED', `The currency is no longer ${String(expected)}.`);
+    }),
+  );
+  const user = openPanel('/invoices?subscriber=1');
+  await screen.findByDisplayValue('19.99');
+  await screen.findByLabelText('Amount (EUR)');
+  await user.click(screen.getByRole('button', { name: 'Make invoice' }));
+  await screen.findByText('The currency is no longer EUR.');
 });

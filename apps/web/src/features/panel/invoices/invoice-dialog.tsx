@@ -50,7 +50,7 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
   const rowForm = useNewRowForm({
     schema: invoiceSchema,
     empty: { subscriber_id: subscriber === null ? '' : String(subscriber.id), amount_minor: '', due_at: '' },
-    add: (body) => call('createInvoice', { body }),
+    add: (body) => call('createInvoice', { body, query: { expected_currency: currency } }),
     onSaved: (saved) => {
       toast.success(
         t`Made the invoice ${{ number: leftToRight(saved.number) }} for ${{ name: saved.subscriber_name }}.`,

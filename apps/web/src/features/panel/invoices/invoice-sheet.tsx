@@ -44,7 +44,7 @@ export function InvoiceSheet({ invoice, company }: { invoice: Invoice; company: 
       </dl>
       <dl className="flex flex-wrap justify-between gap-x-6 border-t border-line-strong pt-4 text-lg font-semibold">
         <dt>{t`Amount`}</dt>
-        <dd>{moneyText(invoice.amount_minor, company.currency)}</dd>
+        <dd>{moneyText(invoice.amount_minor, invoice.currency ?? company.currency)}</dd>
       </dl>
     </article>
   );

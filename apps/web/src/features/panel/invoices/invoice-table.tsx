@@ -3,7 +3,6 @@ import type { Invoice } from '@proxpanel/contracts/panel/records';
 import { Link, useLocation } from 'react-router';
 import { toast } from 'sonner';
 import { shownFault } from '../../../api/faults.ts';
-import { useCurrency } from '../../../api/panel-settings.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { leftToRight } from '../../../stores/language.ts';
@@ -19,6 +18,8 @@ const actionWords = (): Record<Invoice['status'], string> => ({
   cancelled: t`Cancel`,
 });
 
+const amountText = (invoice: Invoice): string => moneyText(invoice.amount_minor, invoice.currency ?? '');
+
 function changedText({ number, status }: Invoice): string {
   const invoice = leftToRight(number);
   if (status === 'open') return t`The invoice ${invoice} is open.`;
@@ -27,13 +28,12 @@ function changedText({ number, status }: Invoice): string {
 
 /** Invoices, with the buttons that change their status. */
 export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
-  const currency = useCurrency();
   const { reasons } = useWrites();
   const change = useApiAction('changeInvoice', (invoice) => {
     toast.success(changedText(invoice));
   });
   const columns: Column<Invoice>[] = [
-    { key: 'number', title: t`Invoice`, cell: (invoice) => <InvoiceCell invoice={invoice} currency={currency} /> },
+    { key: 'number', title: t`Invoice`, cell: (invoice) => <InvoiceCell invoice={invoice} /> },
     {
       key: 'subscriber',
       title: t`Subscriber`,
@@ -45,7 +45,7 @@ export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
       title: t`Amount`,
       onlyWide: true,
       alignEnd: true,
-      cell: ({ amount_minor }) => moneyText(amount_minor, currency),
+      cell: amountText,
     },
     { key: 'issued', title: t`Issued`, onlyWide: true, cell: ({ issued_at }) => dateText(issued_at) },
     {
@@ -87,7 +87,7 @@ export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
 }
 
 /** On a phone it also has the subscriber, the amount and the date, whose columns would push the buttons out. */
-function InvoiceCell({ invoice, currency }: { invoice: Invoice; currency: string }) {
+function InvoiceCell({ invoice }: { invoice: Invoice }) {
   return (
     <>
       <span className="inline-flex flex-wrap items-center gap-2 font-medium">
@@ -99,7 +99,7 @@ function InvoiceCell({ invoice, currency }: { invoice: Invoice; currency: string
       <div className="wrap-anywhere md:hidden">
         <SubscriberLink invoice={invoice} />
         <br />
-        {moneyText(invoice.amount_minor, currency)}
+        {amountText(invoice)}
         <br />
         {dateText(invoice.issued_at)}
       </div>
