@@ -1,4 +1,4 @@
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useState, type MouseEventHandler, type ReactNode } from 'react';
 
 /** Longer than a double click, and than a person needs to notice a change. */
 const GUARD_MS = 600;
@@ -22,4 +22,15 @@ export function ClickGuard({ subject, children }: { subject: string; children: R
       {children}
     </fieldset>
   );
+}
+
+/**
+ * Ignores the second click of a double click. By then the first one may have moved another row's button under the pointer. A list
+ * needs this in place of a `ClickGuard`, which would grey out all its buttons after each change.
+ */
+export function firstClickOnly<Target>(onClick: MouseEventHandler<Target> | undefined): MouseEventHandler<Target> {
+  return (event) => {
+    if (event.detail > 1) event.preventDefault();
+    else onClick?.(event);
+  };
 }

@@ -1,6 +1,7 @@
 import { Tooltip } from 'radix-ui';
 import { useId } from 'react';
 import { Button, type ButtonProps } from './button.tsx';
+import { firstClickOnly } from './click-guard.tsx';
 
 interface WriteButtonProps extends Omit<ButtonProps, 'disabled' | 'title'> {
   /** Sentences that say why changes are not allowed now. Empty: they are allowed. */
@@ -14,7 +15,7 @@ interface WriteButtonProps extends Omit<ButtonProps, 'disabled' | 'title'> {
  */
 export function WriteButton({ reasons, onClick, className = '', ...rest }: WriteButtonProps) {
   const id = useId();
-  if (reasons.length === 0) return <Button {...rest} className={className} onClick={onClick} />;
+  if (reasons.length === 0) return <Button {...rest} className={className} onClick={firstClickOnly(onClick)} />;
   const why = reasons.join(' ');
   return (
     <span className="inline-flex">

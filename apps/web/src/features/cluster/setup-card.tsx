@@ -15,6 +15,7 @@ import { useApiAction } from '../../api/use-api-action.ts';
 import { useOpenDialog, type SettingChoice } from '../../stores/cluster-address.ts';
 import { Badge } from '../../ui/badge.tsx';
 import { Button, buttonClass } from '../../ui/button.tsx';
+import { firstClickOnly } from '../../ui/click-guard.tsx';
 import { CommandLine } from '../../ui/copy.tsx';
 import { FoldedCard } from '../../ui/folded-card.tsx';
 import { FormFault } from '../../ui/form-fault.tsx';
@@ -120,7 +121,12 @@ function Line({ line, mayChange, onDecline }: LineProps) {
         {state === 'open' ? <Act line={line} title={title} mayChange={mayChange} /> : null}
         {/* One button for both directions, so that it keeps the focus. */}
         {mayChange && state !== 'done' ? (
-          <Button compact kind="quiet" className="text-ink-2!" onClick={() => onDecline(state !== 'declined')}>
+          <Button
+            compact
+            kind="quiet"
+            className="text-ink-2!"
+            onClick={firstClickOnly(() => onDecline(state !== 'declined'))}
+          >
             {state === 'declined' ? t`Reopen` : t`Decline`} <span className="sr-only">{title}</span>
           </Button>
         ) : null}
