@@ -6,6 +6,8 @@ export interface Column<Row> {
   cell: (row: Row) => ReactNode;
   /** True: hidden on a narrow screen. */
   onlyWide?: boolean;
+  /** True: hidden on a tablet too, where the menu leaves little room. */
+  onlyDesktop?: boolean;
   /** True: aligned to the right. Use it for numbers. */
   alignEnd?: boolean;
   /** How the rows are sorted by this column now, and what a click does. Missing: this column cannot sort. */
@@ -23,8 +25,9 @@ interface TableProps<Row> {
   rowKey: (row: Row) => string | number;
 }
 
-function cellClass<Row>({ onlyWide = false, alignEnd = false }: Column<Row>): string {
-  return `${onlyWide ? 'hidden md:table-cell' : ''} ${alignEnd ? 'text-end' : 'text-start'} px-2 py-1.5 first:ps-0 last:pe-0`;
+function cellClass<Row>({ onlyWide = false, onlyDesktop = false, alignEnd = false }: Column<Row>): string {
+  const shown = `${onlyWide ? 'hidden md:table-cell' : ''} ${onlyDesktop ? 'hidden lg:table-cell' : ''}`;
+  return `${shown} ${alignEnd ? 'text-end' : 'text-start'} px-2 py-1.5 first:ps-0 last:pe-0`;
 }
 
 const signs = { ascending: '▲', descending: '▼', none: '' } as const;

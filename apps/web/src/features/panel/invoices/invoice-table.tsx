@@ -37,22 +37,26 @@ export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
     {
       key: 'subscriber',
       title: t`Subscriber`,
-      onlyWide: true,
-      cell: (invoice) => <SubscriberLink invoice={invoice} />,
+      onlyDesktop: true,
+      cell: (invoice) => (
+        <div className="min-w-24 wrap-anywhere">
+          <SubscriberLink invoice={invoice} />
+        </div>
+      ),
     },
     {
       key: 'amount',
       title: t`Amount`,
-      onlyWide: true,
+      onlyDesktop: true,
       alignEnd: true,
       cell: amountText,
     },
-    { key: 'issued', title: t`Issued`, onlyWide: true, cell: ({ issued_at }) => dateText(issued_at) },
+    { key: 'issued', title: t`Issued`, onlyDesktop: true, cell: ({ issued_at }) => <Day at={issued_at} /> },
     {
       key: 'due',
       title: t`Due`,
-      onlyWide: true,
-      cell: ({ due_at }) => (due_at === null ? '–' : dateText(due_at)),
+      onlyDesktop: true,
+      cell: ({ due_at }) => (due_at === null ? '–' : <Day at={due_at} />),
     },
     {
       key: 'actions',
@@ -60,7 +64,7 @@ export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
       hideTitle: true,
       alignEnd: true,
       cell: (invoice) => (
-        <span className="inline-flex flex-wrap justify-end gap-1 md:flex-nowrap">
+        <span className="inline-flex flex-wrap justify-end gap-1 xl:flex-nowrap">
           {(invoice.status === 'open' ? (['paid', 'cancelled'] as const) : (['open'] as const)).map((status) => (
             <WriteButton
               compact
@@ -86,17 +90,17 @@ export function InvoiceTable({ rows }: { rows: readonly Invoice[] }) {
   );
 }
 
-/** On a phone it also has the subscriber, the amount and the date, whose columns would push the buttons out. */
+/** On a phone or tablet it also has the subscriber, the amount and the date, whose columns would push the buttons out. */
 function InvoiceCell({ invoice }: { invoice: Invoice }) {
   return (
     <>
       <span className="inline-flex flex-wrap items-center gap-2 font-medium">
-        <Link className="text-accent underline" to={`/invoices/${String(invoice.id)}`}>
+        <Link className="whitespace-nowrap text-accent underline" to={`/invoices/${String(invoice.id)}`}>
           <bdi>{invoice.number}</bdi>
         </Link>{' '}
         <StatusBadge status={invoice.status} />
       </span>
-      <div className="wrap-anywhere md:hidden">
+      <div className="wrap-anywhere lg:hidden">
         <SubscriberLink invoice={invoice} />
         <br />
         {amountText(invoice)}
@@ -105,6 +109,11 @@ function InvoiceCell({ invoice }: { invoice: Invoice }) {
       </div>
     </>
   );
+}
+
+/** In a wide table, a long name must not make the dates wrap. */
+function Day({ at }: { at: string }) {
+  return <span className="xl:whitespace-nowrap">{dateText(at)}</span>;
 }
 
 function SubscriberLink({ invoice: { subscriber_id: id, subscriber_name: name } }: { invoice: Invoice }) {
