@@ -2,7 +2,7 @@ import { fireEvent, screen, within, type BoundFunctions, type queries } from '@t
 import type { UserEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { foreignZone, setBusinessZone } from '../stores/time-zone.ts';
+import { setBusinessZone, zoneToName } from '../stores/time-zone.ts';
 import { invoice, service, subscriber } from '../testing/panel-fixtures.ts';
 import { openPanel, server, serveInTests, signedInAs } from '../testing/panel.tsx';
 
@@ -102,11 +102,11 @@ test('an open page follows a change of the zone, and does not name the browserâ€
 
 test.each([
   ['/audit-log', 'Asia/Beirut'],
-  ['/settings/cluster', null],
-  ['/settings/cluster/history', null],
+  ['/settings/cluster', 'America/New_York'],
+  ['/settings/cluster/history', 'America/New_York'],
   ['/settings/cluster/repair', 'Asia/Beirut'],
   ['/settings/cluster/after/7', 'Asia/Beirut'],
-])('%s has another zone than the browser: %s', (path, zone) => {
+])('the times of %s are in %s', (path, zone) => {
   setBusinessZone('Asia/Beirut');
-  expect(foreignZone(path)).toBe(zone);
+  expect(zoneToName(path)).toBe(zone);
 });

@@ -29,8 +29,9 @@ export function pageZone(pathname: string = window.location.pathname): string | 
   return IN_BROWSER_ZONE.test(pathname) ? undefined : (useBusinessZone.getState() ?? undefined);
 }
 
-/** Returns the page's zone if it is not the browser's. */
-export function foreignZone(pathname?: string): string | null {
-  const [zone, own] = [pageZone(pathname), browserZone()];
-  return zone === undefined || zone === own || (isUtc(zone) && isUtc(own)) ? null : zone;
+/** Returns the page's zone if a reader could expect another, because the browser is not in the business time zone. */
+export function zoneToName(pathname: string): string | null {
+  const [business, own] = [useBusinessZone.getState(), browserZone()];
+  const isSame = business === null || business === own || (isUtc(business) && isUtc(own));
+  return isSame ? null : (pageZone(pathname) ?? own);
 }
