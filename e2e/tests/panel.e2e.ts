@@ -239,3 +239,98 @@ test('an admin disables two subscribers at once, and undoes it', async ({ browse
   await page.goBack();
   await expect(page.getByRole('cell', { name: SUBSCRIBER, exact: true })).toBeVisible();
 });
+
+/** Makes a subscriber with these open invoices, and returns the id. */
+async function addInvoiced(username: string, amounts: readonly number[]): Promise<number> {
+  const panel = await testbed().server('main').panel().signIn();
+  const { id } = await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', { username, service_id: 1 }));
+  for (const amount of amounts)
+    await panel.expectOk(panel.post('/api/invoices', { subscriber_id: id, amount_minor: amount }));
+  return id;
+}
+
+test('a long name leaves the buttons of invoices in view', async ({ browser }) => {
+  await addInvoiced('w'.repeat(61), [100]);
+  const page = await openSignedIn(browser, 'main', '/invoices');
+  for (const width of [1280, 1024, 800, 360]) {
+    await page.setViewportSize({ width, height: 1200 });
+    await expect(page.getByRole('button', { name: /^Cancel INV/ }).first()).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test('a double click on Mark paid does not pay the invoice that moves up', async ({ browser }) => {
+  await addInvoiced('twice', [100, 200, 300]);
+  const page = await openSignedIn(browser, 'main', '/invoices?status=open&search=twice');
+  const buttons = page.getByRole('button', { name: /^Mark paid/ });
+  await expect(page.getByText('3 found')).toBeVisible();
+  const paid: string[] = [];
+  page.on('request', (request) => {
+    if (request.method() === 'PATCH') paid.push(request.url());
+  });
+  await buttons.first().click();
+  await expect(buttons).toHaveCount(2);
+  // The second half of the double click, after a server that has answered at once.
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  await page.getByLabel('Status').selectOption('paid');
+  await expect(page.getByRole('button', { name: /^Reopen/ }).first()).toBeVisible();
+  expect(paid).toHaveLength(1);
+});
+
+test('a half-typed day is an error in a form and in a filter, and is never taken as empty', async ({ browser }) => {
+  const id = await addInvoiced('halfway', []);
+  const page = await openSignedIn(browser, 'main', `/subscribers/${String(id)}`);
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  const expiry = page.getByLabel('Expires');
+  await page.getByLabel('Time of day').fill('');
+  await expiry.press('Backspace');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await expect(expiry).toHaveAccessibleDescription(/This day is incomplete/);
+
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.goto(`/invoices?subscriber=${String(id)}`);
+  await expect(page.getByLabel(/^Amount/)).toHaveValue('19.99');
+  await page.getByLabel('Due').pressSequentially('01');
+  await page.keyboard.press('Enter');
+  await expect(page.getByLabel('Due')).toHaveAccessibleDescription(/This day is incomplete/);
+
+  await page.goto('/audit-log');
+  const from = page.getByLabel('From', { exact: true });
+  await from.pressSequentially('01');
+  await expect(from).toHaveAccessibleDescription(/filters nothing/);
+});
+
+test('an invoice prints with the same dates from browsers in three time zones', async ({ browser }) => {
+  const [main, secondary] = [testbed().server('main'), testbed().server('secondary')];
+  const panel = await main.panel().signIn();
+  const { row_version: version } = await panel.expectOk(panel.get<{ row_version: number }>('/api/settings/radius'));
+  await panel.expectOk(panel.patch('/api/settings/radius', { row_version: version, time_zone: 'Asia/Beirut' }));
+  const page = await openSignedIn(browser, 'main', `/invoices?subscriber=${String(await addInvoiced('zoned', []))}`);
+  await expect(page.getByLabel(/^Amount/)).toHaveValue('19.99');
+  await expect(page.getByLabel('Due')).toHaveAccessibleDescription(/Asia\/Beirut/);
+  await page.getByLabel('Due').fill('2027-02-01');
+  await page.getByLabel('Time of day').fill('00:30');
+  const reply = page.waitForResponse((response) => response.request().method() === 'POST');
+  await page.getByRole('button', { name: 'Make invoice' }).click();
+  const { id } = (await (await reply).json()) as { id: number };
+  await expect(page.getByRole('dialog')).toBeHidden();
+  expect(await downloadCsv(page)).toContain(',2027-02-01T00:30:00.000+02:00\r\n');
+  await main.postgres.query("UPDATE invoices SET issued_at = '2027-01-01T23:30+02:00' WHERE id = $1", [id]);
+  const sql = "SELECT FROM invoices WHERE issued_at = '2027-01-01T23:30+02:00'";
+  await expect.poll(() => secondary.postgres.query(sql)).toHaveLength(1);
+
+  for (const [timezoneId, server] of [
+    ['Asia/Beirut', main],
+    ['America/Los_Angeles', main],
+    ['Pacific/Auckland', secondary],
+  ] as const) {
+    await using context = await browser.newContext({ baseURL: server.url, timezoneId });
+    const paper = await context.newPage();
+    await paper.goto(`/invoices/${String(id)}`);
+    await sendSignIn(paper, 'admin', main.adminPassword);
+    await paper.emulateMedia({ media: 'print' });
+    await expect(paper.getByRole('article')).toContainText(/Issued\s*1 Jan 2027\s*Due\s*1 Feb 2027/);
+    const note = paper.getByText('Times are in the time zone Asia/Beirut.');
+    await expect(note).toBeVisible({ visible: timezoneId !== 'Asia/Beirut' });
+  }
+});
