@@ -13,7 +13,9 @@ export async function resolveTime(calendar: BusinessCalendar, time: string): Pro
 /** Takes a time in UTC, and returns its cell in an export. */
 export type WriteTime = (time: string) => string;
 
+export const inUtc: WriteTime = (time) => time;
+
 /** With `isLocal`, times get the business time zone and its offset. Otherwise they stay in UTC. Fault: DATABASE_DOWN. */
 export async function timeWriterOf(calendar: BusinessCalendar, isLocal: boolean | undefined): Promise<WriteTime> {
-  return isLocal === true ? createZoneWriter(knownZoneOrUtc(await calendar.timeZone())) : (time) => time;
+  return isLocal === true ? createZoneWriter(knownZoneOrUtc(await calendar.timeZone())) : inUtc;
 }

@@ -1,7 +1,7 @@
 /** Exports invoices as CSV, while they are read (docs/panel.md#invoices). */
 import type { InvoiceFilters } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
-import type { WriteTime } from './business-time.ts';
+import { inUtc, type WriteTime } from './business-time.ts';
 import { csvFile } from './csv.ts';
 import type { RecordStore } from './ports.ts';
 
@@ -25,7 +25,7 @@ interface ExportDeps {
 export async function* exportInvoices(
   { records }: ExportDeps,
   filters: InvoiceFilters,
-  writeTime: WriteTime,
+  writeTime: WriteTime = inUtc,
 ): AsyncGenerator<string> {
   yield* csvFile(COLUMNS, records.streamInvoices(filters), {
     number: (invoice) => invoiceNumberOf(invoice.id),

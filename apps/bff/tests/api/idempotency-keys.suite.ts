@@ -154,7 +154,9 @@ test('a key is bound to user, route and body by its first success', async () => 
   expect(await add({ password, username: 'one' }, '"order 7"')()).toMatchObject({ status: 201, body });
   expectRefusal(await add({ username: 'one', password: secret })(), 'KEY_REUSED');
   expectRefusal(await keyed('createTransaction', payment, {}, 'order 7')(), 'KEY_REUSED');
-  await admin.expectOk(add({ username: 'two' })(await main.panel().signIn('shop', password)));
+  const sold = { name: 'Sold', download_kbps: 1_000, upload_kbps: 1_000 };
+  const service = await admin.expectOk(admin.post<{ id: number }>('/api/services', sold));
+  await admin.expectOk(add({ username: 'two', service_id: service.id })(await main.panel().signIn('shop', password)));
   for (const key of ['', 'k'.repeat(256)]) expectRefusal(await add({ username: 'three' }, key)(), 'INVALID_REQUEST');
 });
 

@@ -32,8 +32,8 @@ beforeAll(async () => {
 
 afterAll(() => pair.testbed.dispose());
 
-async function expectWriteAndRead(panel: PanelClient, username: string): Promise<void> {
-  const { id } = await panel.expectOk(panel.post<{ id: number }>(SUBSCRIBERS, { username }));
+async function expectWriteAndRead(panel: PanelClient, username: string, more: object = {}): Promise<void> {
+  const { id } = await panel.expectOk(panel.post<{ id: number }>(SUBSCRIBERS, { username, ...more }));
   expect((await panel.get(`${SUBSCRIBERS}/${id}`)).body).toMatchObject({ username });
 }
 
@@ -70,7 +70,9 @@ test('main refuses a caller that no member has sealed', async () => {
 test('a new reseller signs in, sells and changes the password on the secondary', async () => {
   await onSecondary.expectOk(onSecondary.post('/api/resellers', { display_name: 'Shop', username: 'shop', password }));
   const reseller = await pair.other.panel().signIn('shop', password);
-  await expectWriteAndRead(reseller, 'sold');
+  const home = { name: 'Home', download_kbps: 1_000, upload_kbps: 1_000 };
+  const service = await onSecondary.expectOk(onSecondary.post<{ id: number }>('/api/services', home));
+  await expectWriteAndRead(reseller, 'sold', { service_id: service.id });
   const change = (current: string) =>
     reseller.post('/api/auth/password', { current_password: current, new_password: 'a long second password' });
   expectRefusal(await change('not the password'), 'BAD_CREDENTIALS');

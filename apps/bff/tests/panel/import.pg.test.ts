@@ -153,7 +153,9 @@ test('a twin of a stored subscriber or of an earlier row is named, and is added 
   expect(accepted).toMatchObject({ outcome: 'imported', errors: [], warnings: { length: 3 }, counts: { added: 602 } });
   expect(await importByApi(admin, file)).toMatchObject({ outcome: 'imported', warnings: [] });
   const shop = await server.panel().signIn('shop', password);
-  expect(await importByApi(shop, 'username\nZEROS', 'dry_run=true')).toMatchObject({ outcome: 'checked' });
+  expect(await importByApi(shop, 'username,service\nZEROS,Home 20', 'dry_run=true')).toMatchObject({
+    outcome: 'checked',
+  });
 });
 
 test('the command refuses suspicious values until they are accepted, and says who cannot connect', async () => {

@@ -117,7 +117,11 @@ test('the filters in the address reach the invoices, their total and the export'
   await user.type(screen.getByLabelText('Subscriber'), 'saab');
   await expectAsked('/api/invoice-totals', { search: 'saab', status: 'open', from: '2027-01-01' });
   const { href } = screen.getByRole<HTMLAnchorElement>('link', { name: 'Export as CSV' });
-  expect(Object.fromEntries(new URL(href).searchParams)).toEqual({ ...asked['/api/invoice-totals'], bom: 'true' });
+  expect(Object.fromEntries(new URL(href).searchParams)).toEqual({
+    ...asked['/api/invoice-totals'],
+    local_times: 'true',
+    bom: 'true',
+  });
   await user.type(screen.getByLabelText('Number'), 'x');
   await screen.findByText('An invoice number looks like INV-000042 or 42.');
   expect(asked['/api/invoices']).toEqual({ ...asked['/api/invoice-totals'], limit: '25' });
@@ -135,7 +139,8 @@ test('no service is a choice that an admin must make, and the form says what it 
   const user = openPanel('/subscribers');
   await user.click(await screen.findByRole('button', { name: 'Add subscriber' }));
   const dialog = within(screen.getByRole('dialog'));
-  await user.type(dialog.getByLabelText('User name'), 'bilal{Enter}');
+  await user.type(dialog.getByLabelText('User name'), 'bilal');
+  await user.click(dialog.getByRole('button', { name: 'Add subscriber' }));
   await dialog.findByText('Choose a service.');
   await user.selectOptions(dialog.getByLabelText('Service'), 'none');
   dialog.getByText('Without a service, it has no speed limit and never expires.');

@@ -1,7 +1,7 @@
 /** Exports all matching subscribers as CSV. They are written while they are read, so the whole export is never in memory. */
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { Subscriber, SubscriberFilters } from '@proxpanel/contracts/panel/subscribers';
-import type { WriteTime } from '../business-time.ts';
+import { inUtc, type WriteTime } from '../business-time.ts';
 import { csvFile } from '../csv.ts';
 import { ownerOf } from '../ownership.ts';
 import type { SubscriberStore } from '../ports.ts';
@@ -23,7 +23,7 @@ export async function* exportSubscribers(
   { subscribers }: { readonly subscribers: Pick<SubscriberStore, 'stream' | 'exportTime'> },
   user: User,
   filters: SubscriberFilters,
-  writeTime: WriteTime,
+  writeTime: WriteTime = inUtc,
 ): AsyncGenerator<string> {
   const exportedAt = filters.with_exported_at === true ? writeTime(await subscribers.exportTime()) : null;
   const columns = [

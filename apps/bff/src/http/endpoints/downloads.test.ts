@@ -13,7 +13,12 @@ async function start(pieces: () => AsyncIterable<string>) {
   const testApp = await startTestApp();
   testApp.app.register(
     'exportInvoices',
-    async () => new StreamReply({ chunks: pieces(), contentType: 'text/csv', headers: {} }),
+    async () =>
+      new StreamReply({
+        chunks: pieces(),
+        contentType: 'text/csv',
+        headers: { 'Content-Disposition': 'attachment; filename="file.csv"' },
+      }),
   );
   const token = await testApp.signIn('admin');
   const begin = (): Promise<IncomingMessage> =>
