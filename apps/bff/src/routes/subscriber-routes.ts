@@ -14,7 +14,11 @@ export function registerSubscriberRoutes(register: Register, deps: SubscriberDep
   const { subscribers } = deps;
   register('listSubscribers', ({ user, query }) => subscribers.list(query, ownerOf(user)));
   register('exportSubscribers', async ({ user, query }) =>
-    csvReply(exportSubscribers(deps, user, query), { name: 'subscribers', atMs: deps.nowMs(), bom: query.bom }),
+    csvReply(deps, {
+      name: 'subscribers',
+      query,
+      write: (writeTime) => exportSubscribers(deps, user, query, writeTime),
+    }),
   );
   register('createSubscriber', async ({ user, body }) => {
     await protectRouterLogin(deps, user, { username: body.username });

@@ -12,6 +12,7 @@ import {
 import type { BodyInputOf, EndpointName } from '@proxpanel/contracts/api/endpoints';
 import { hasRight, type Right } from '@proxpanel/contracts/accounts/rights';
 import { rolesFor } from '@proxpanel/contracts/api/staff-endpoints';
+import { setBusinessZone } from '../stores/time-zone.ts';
 import { call, keepSignedIn } from './client.ts';
 import { isNotSignedIn } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
@@ -45,7 +46,9 @@ export function useRight(right: Right): boolean {
 async function readMe({ client, signal }: QueryFunctionContext): Promise<MeReply | null> {
   try {
     await keepSignedIn();
-    return await call('me', { signal });
+    const me = await call('me', { signal });
+    setBusinessZone(me.time_zone ?? null);
+    return me;
   } catch (error) {
     // If somebody was signed in until now, the query keeps this person and reports the error. See `hasSessionEnded`.
     if (isNotSignedIn(error) && shownPerson(client) === null) return null;

@@ -1,19 +1,21 @@
 import { t } from '@lingui/core/macro';
 import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
-import { useWatch, type UseFormReturn } from 'react-hook-form';
+import { useController, useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { canSeeAll, useMe } from '../../../api/session.ts';
+import { canSeeAll, isAdmin, useMe } from '../../../api/session.ts';
+import { typedTimeText } from '../../../api/typed-fields.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
-import { CheckField, SecretField, SelectField, TextField } from '../../../ui/field.tsx';
+import { DayTimeField } from '../../../ui/day-fields.tsx';
+import { CheckField, SecretField, SelectField, TextAreaField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
-import { dateTimeText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
 import { WhenItApplies } from '../when-it-applies.tsx';
 import { noServiceText } from './sign-in-words.ts';
 import {
   createBody,
+  NO_SERVICE,
   subscriberFormSchema,
   valuesOf,
   type SubscriberOutput,
@@ -61,7 +63,7 @@ export function SubscriberDialog({ subscriber, onClose }: SubscriberDialogProps)
       [t`Password`, values.password === '' ? t`as it is` : t`a new one`],
       [t`Service`, nameIn(services, values.service_id)],
       [t`Reseller`, nameIn(resellers, values.reseller_id)],
-      [t`Expires`, values.expires_at === '' ? t`never` : dateTimeText(values.expires_at)],
+      [t`Expires`, typedTimeText(values.expires_at)],
       [t`Fixed IP address`, values.fixed_ip],
       [t`Active`, values.is_active ? t`yes` : t`no`],
       [t`Note`, typedText(values.note)],
@@ -111,8 +113,10 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
   const keepsSecrets = me?.keeps_secrets ?? true;
   const { register, formState } = form;
   const { errors } = formState;
-  const [serviceId, expiry] = useWatch({ control: form.control, name: ['service_id', 'expires_at'] });
+  const serviceId = useWatch({ control: form.control, name: 'service_id' });
+  const { field: expiry } = useController({ control: form.control, name: 'expires_at' });
   const isNew = row === null;
+  const mayOmitService = isAdmin(me) || row?.service_id === null;
   return (
     <div className="grid items-start gap-4 sm:grid-cols-2">
       <TextField
@@ -131,25 +135,27 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
       />
       <SelectField
         label={t`Service`}
-        hint={serviceId === '' ? noServiceText(expiry !== '') : undefined}
+        hint={serviceId === NO_SERVICE ? noServiceText(expiry.value !== '') : undefined}
         error={errors.service_id?.message}
         {...register('service_id')}
       >
+        {isNew ? <option value="">{t`Choose…`}</option> : null}
         <Choices choices={services} />
+        {mayOmitService ? <option value={NO_SERVICE}>{t`none`}</option> : null}
       </SelectField>
       {seesAll ? (
         <SelectField label={t`Reseller`} error={errors.reseller_id?.message} {...register('reseller_id')}>
+          <option value="">{t`none`}</option>
           <Choices choices={resellers} />
         </SelectField>
       ) : null}
-      <TextField
+      <DayTimeField
         label={t`Expires`}
-        type="datetime-local"
         hint={
           isNew ? t`Empty: counted from now by the service; without a service, never.` : t`Empty: it never expires.`
         }
         error={errors.expires_at?.message}
-        {...register('expires_at')}
+        {...expiry}
       />
       {seesAll ? (
         <TextField
@@ -160,7 +166,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
           {...register('fixed_ip')}
         />
       ) : null}
-      <TextField
+      <TextAreaField
         label={t`Note`}
         hint={t`For example a name and a phone number. The search finds it.`}
         error={errors.note?.message}
@@ -179,7 +185,6 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
 function Choices({ choices }: { choices: readonly Choice[] }) {
   return (
     <>
-      <option value="">{t`none`}</option>
       {choices.map((choice) => (
         <option key={choice.id} value={choice.id} dir="auto">
           {choice.name}
