@@ -1,17 +1,13 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import type { UserEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
-import { afterEach, beforeAll, expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { useShortcutsState } from '../stores/shortcuts.ts';
 import { subscriber, subscriberPage } from '../testing/panel-fixtures.ts';
-import { openPanel, server, serveInTests, shownAddress, signedInAs, statusIs } from '../testing/panel.tsx';
+import { openPanel, refusal, server, serveInTests, shownAddress, signedInAs, statusIs } from '../testing/panel.tsx';
 import { mainStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
-
-beforeAll(async () => {
-  await import('../features/panel/keyboard/palette.tsx');
-}, 120_000);
 
 afterEach(() => {
   useShortcutsState.getState().setAreOn(true);
@@ -74,6 +70,7 @@ test('the palette opens the dialog of an action, and does nothing itself', async
   let changes = 0;
   statusIs(() => mainStatus());
   server.use(
+    http.get('/api/subscribers', () => HttpResponse.json(subscriberPage([]))),
     http.post('/api/cluster/promote', () => {
       changes += 1;
       return HttpResponse.error();
@@ -105,8 +102,88 @@ test('the palette finds subscribers by name, and shows a reseller nothing of the
   const user = await openWithKeys('/settings/appearance');
   await user.click(await screen.findByRole('button', { name: 'Search' }));
   const field = await screen.findByRole('combobox');
-  expect(optionNames()).toEqual(['Dashboard', 'Subscribers', 'Settings', 'Print…']);
+  expect(optionNames()).toEqual([
+    'Dashboard',
+    'Subscribers',
+    'Settings',
+    'Import subscribers',
+    'Appearance',
+    'Account',
+    'Print…',
+  ]);
   await user.type(field, 'ami');
   await user.click(await screen.findByRole('option', { name: 'amina' }));
   expect(await screen.findByRole('heading', { name: 'amina' })).toBeTruthy();
+});
+
+/** Signs an admin in. `answer` replies to each search for subscribers. */
+async function openSearch(answer: (search: string | null) => Response | Promise<Response>): Promise<UserEvent> {
+  server.use(
+    signedInAs('admin'),
+    http.get('/api/subscribers', ({ request }) => answer(new URL(request.url).searchParams.get('search'))),
+    http.get('/api/subscribers/:id', () => HttpResponse.json(subscriber())),
+    http.get('/api/subscribers/:id/usage', () => HttpResponse.json({ days: [] })),
+  );
+  const user = await openWithKeys('/settings/appearance');
+  await user.keyboard('{Control>}k{/Control}');
+  return user;
+}
+
+const named = (username: string, id: number): Response =>
+  HttpResponse.json(subscriberPage([subscriber({ id, username })]));
+
+async function expectAddress(address: string): Promise<void> {
+  await waitFor(() => {
+    expect(shownAddress()).toBe(address);
+  });
+}
+
+test('Enter opens the subscriber who is the first result', async () => {
+  const user = await openSearch(() => named('sara', 7));
+  await user.keyboard('sara');
+  await screen.findByRole('option', { name: 'sara' });
+  await user.keyboard('{Enter}');
+  await expectAddress('/subscribers/7');
+});
+
+test('an Enter before the reply waits for it, and does not open a result of the previous text', async () => {
+  const asked = Promise.withResolvers<void>();
+  const reply = Promise.withResolvers<Response>();
+  const user = await openSearch((search) => {
+    if (search !== 'sara') return named('sami', 3);
+    asked.resolve();
+    return reply.promise;
+  });
+  await user.keyboard('sa');
+  await screen.findByRole('option', { name: 'sami' });
+  await user.keyboard('ra{Enter}');
+  await asked.promise;
+  expect(within(screen.getByRole('dialog')).getByRole('status').textContent).toBe('Searching…');
+  reply.resolve(named('sara', 7));
+  await expectAddress('/subscribers/7');
+});
+
+test('a failed search says so, and Enter repeats it', async () => {
+  let isDown = true;
+  const user = await openSearch(() =>
+    isDown ? refusal(503, 'DATABASE_DOWN', 'The database does not answer.') : named('sara', 7),
+  );
+  await user.keyboard('sara');
+  await screen.findByText('The search failed. Press Enter to try again.');
+  isDown = false;
+  await user.keyboard('{Enter}');
+  await expectAddress('/subscribers/7');
+});
+
+test('the palette has every page of the menu and every tab of the settings', async () => {
+  await openSearch(() => HttpResponse.json(subscriberPage([])));
+  const links = [...document.querySelectorAll('nav a')].map(({ textContent }) => textContent);
+  expect(links).toContain('People');
+  expect(optionNames()).toEqual(expect.arrayContaining([...links, 'Import subscribers', 'Notifications']));
+});
+
+test('Enter opens a tab of the settings while the search for subscribers hangs', async () => {
+  const user = await openSearch(() => Promise.withResolvers<Response>().promise);
+  await user.keyboard('comp{Enter}');
+  await expectAddress('/settings/company');
 });

@@ -1,10 +1,13 @@
 import { t } from '@lingui/core/macro';
 import { Suspense, useState } from 'react';
+import { useMe } from '../api/session.ts';
+import { Palette } from '../features/panel/keyboard/palette.tsx';
 import { useShortcuts } from '../features/panel/keyboard/use-shortcuts.ts';
 import { Key } from '../ui/key.tsx';
 import { lazyPage } from './lazy-page.tsx';
+import { settingsTabs } from './settings-page.tsx';
 
-const Palette = lazyPage(async () => (await import('../features/panel/keyboard/palette.tsx')).Palette);
+// The palette is not loaded on demand, because the letters that a person types meanwhile would be lost.
 const ShortcutsDialog = lazyPage(
   async () => (await import('../features/panel/keyboard/shortcuts-dialog.tsx')).ShortcutsDialog,
 );
@@ -18,6 +21,7 @@ export interface PanelKeyboardProps {
 /** The keys of the panel, and the button that opens the command palette. */
 export function PanelKeyboard({ seesAll, pages }: PanelKeyboardProps) {
   const [shown, setShown] = useState<'palette' | 'shortcuts' | null>(null);
+  const tabs = settingsTabs(useMe().data);
   const openPalette = (): void => {
     setShown('palette');
   };
@@ -44,8 +48,8 @@ export function PanelKeyboard({ seesAll, pages }: PanelKeyboardProps) {
           <Key name="K" />
         </span>
       </button>
+      {shown === 'palette' ? <Palette seesAll={seesAll} pages={pages} tabs={tabs} onClose={close} /> : null}
       <Suspense fallback={null}>
-        {shown === 'palette' ? <Palette seesAll={seesAll} pages={pages} onClose={close} /> : null}
         {shown === 'shortcuts' ? <ShortcutsDialog seesAll={seesAll} onClose={close} /> : null}
       </Suspense>
     </>

@@ -1,4 +1,5 @@
 import { t } from '@lingui/core/macro';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import { Suspense } from 'react';
 import { NavLink, Outlet, useLocation } from 'react-router';
 import { canSeeAll, useMe } from '../api/session.ts';
@@ -29,6 +30,11 @@ const tabsOfAll = (): readonly Tab[] => [
   { address: CLUSTER_TAB, name: t`Cluster` },
 ];
 
+/** The tabs that this person may open. The search lists them too. */
+export function settingsTabs(me: MeReply | null | undefined): readonly Tab[] {
+  return [...everybodysTabs(), ...(canSeeAll(me) ? tabsOfAll() : [])];
+}
+
 /** The settings, with one tab for each group. Resellers see only the first two. */
 export function SettingsPage() {
   const me = useMe();
@@ -47,7 +53,7 @@ export function SettingsPage() {
           aria-label={t`Settings`}
           className={`flex min-w-0 gap-x-5 overflow-x-auto whitespace-nowrap ${isCluster ? 'max-md:hidden' : ''}`}
         >
-          {[...everybodysTabs(), ...(canSeeAll(me.data) ? tabsOfAll() : [])].map(({ address, name }) => (
+          {settingsTabs(me.data).map(({ address, name }) => (
             <NavLink key={address} to={address} className={tabClass}>
               {name}
             </NavLink>

@@ -14,10 +14,11 @@ import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CLUSTER_SETTINGS, CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
 import { leftToRight } from '../../../stores/language.ts';
 import { copyText } from '../../../ui/clipboard.ts';
-import { CommandPalette, type PaletteGroup, type PaletteItem } from '../../../ui/command-palette.tsx';
+import { CommandPalette, type PaletteGroup, type PaletteItem, type SearchState } from '../../../ui/command-palette.tsx';
 import { typedText } from '../../../ui/typed-text.ts';
 import { useDebouncedText } from '../../../ui/use-debounced-text.ts';
 import { undoPage } from '../undo-link.tsx';
+import { matchingGroups } from './matching-groups.ts';
 import { pageKeys } from './shortcut-of.ts';
 
 /** With fewer letters, too many subscribers would match. */
@@ -31,26 +32,25 @@ const actions = () => [
   { name: t`Pause automatic failover…`, path: dialogPaths.hold },
 ];
 
+const importPage = () => ({ name: t`Import subscribers`, address: '/subscribers/import' });
+
+type Pages = readonly { name: string; address: string }[];
+
 interface PaletteProps {
   seesAll: boolean;
-  /** The pages of the panel that this person may open. */
-  pages: readonly { name: string; address: string }[];
+  /** The pages of the menu that this person may open. */
+  pages: Pages;
+  /** The tabs of the settings that this person may open. */
+  tabs: Pages;
   onClose: () => void;
 }
 
 /** Opens pages, servers, subscribers and dialogs by their names, and copies commands. It never changes anything itself. */
-export function Palette({ seesAll, pages, onClose }: PaletteProps) {
+export function Palette({ seesAll, pages, tabs, onClose }: PaletteProps) {
   const navigate = useNavigate();
   const { data: status } = useClusterStatus({ enabled: seesAll });
-  const allPages = isAdmin(useMe().data) ? [...pages, undoPage()] : pages;
-  const [search, setSearch] = useState('');
-  const [typed, setTyped] = useDebouncedText(search, setSearch);
-  const isSearch = search.trim().length >= FEWEST_LETTERS;
-  const subscribers = useApiQuery('listSubscribers', {
-    query: { search: search.trim(), with_note: 'true', limit: SHOWN_SUBSCRIBERS },
-    enabled: isSearch,
-  }).data?.subscribers;
-  const found = isSearch ? (subscribers ?? []) : [];
+  const allPages = [...pages, importPage(), ...(isAdmin(useMe().data) ? [undoPage()] : [])];
+  const { typed, setTyped, found, state, searchNow } = useSubscriberSearch();
   const open: Open = (name, address, hint) => ({
     name,
     hint,
@@ -74,18 +74,24 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
     onClose();
     window.print();
   };
-  const groups: readonly PaletteGroup[] = [
-    {
-      name: t`Subscribers`,
-      items: found.map(({ id, username, note }) => ({
-        ...open(username, `/subscribers/${String(id)}`, note === '' ? undefined : typedText(note)),
-        foundBy: search,
-      })),
-    },
-    { name: t`Invoices`, items: seesAll ? invoiceItems(search, open) : [] },
+  const named: readonly PaletteGroup[] = [
     { name: t`Pages`, items: allPages.map(({ name, address }) => open(name, address)) },
+    { name: t`Settings`, items: tabs.map(({ name, address }) => open(name, address)) },
+    ...(seesAll ? [clusterPages(status, open)] : []),
     ...(seesAll && status !== undefined && status.cluster !== null ? groupsOf(status, open, copy) : []),
     { name: t`This page`, items: [{ name: t`Print…`, onChoose: print }] },
+  ];
+  const seesInvoices = pages.some(({ address }) => address === '/invoices');
+  // The subscribers arrive last, so they stand last. The first result is then the same however fast a person types.
+  const groups: readonly PaletteGroup[] = [
+    ...matchingGroups(named, typed),
+    { name: t`Invoices`, items: seesInvoices ? invoiceItems(typed, open) : [] },
+    {
+      name: t`Subscribers`,
+      items: found.map(({ id, username, note }) =>
+        open(username, `/subscribers/${String(id)}`, note === '' ? undefined : typedText(note)),
+      ),
+    },
   ];
   return (
     <CommandPalette
@@ -93,9 +99,33 @@ export function Palette({ seesAll, pages, onClose }: PaletteProps) {
       typed={typed}
       onType={setTyped}
       groups={groups.filter(({ items }) => items.length > 0)}
+      search={state}
+      onSearchNow={searchNow}
       onClose={onClose}
     />
   );
+}
+
+function useSubscriberSearch() {
+  const [search, setSearch] = useState('');
+  const [typed, setTyped, commit] = useDebouncedText(search, setSearch);
+  const query = useApiQuery('listSubscribers', {
+    query: { search: search.trim(), with_note: 'true', limit: SHOWN_SUBSCRIBERS },
+    enabled: search.trim().length >= FEWEST_LETTERS,
+  });
+  const stateOf = (): SearchState => {
+    if (typed.trim().length < FEWEST_LETTERS) return 'too_short';
+    // Until the reply arrives, the query still has the subscribers of the previous text.
+    if (typed.trim() !== search.trim() || query.isPending || query.isPlaceholderData) return 'running';
+    if (query.isError) return query.isFetching ? 'running' : 'failed';
+    return 'done';
+  };
+  const state = stateOf();
+  const searchNow = (): void => {
+    commit();
+    if (state === 'failed') void query.refetch();
+  };
+  return { typed, setTyped, state, searchNow, found: state === 'done' ? (query.data?.subscribers ?? []) : [] };
 }
 
 type Open = (name: string, address: string, hint?: string) => PaletteItem;
@@ -103,7 +133,22 @@ type Open = (name: string, address: string, hint?: string) => PaletteItem;
 /** Digits alone are more likely a subscriber's phone number. */
 function invoiceItems(search: string, open: Open): PaletteItem[] {
   const id = /^\s*inv/i.test(search) ? invoiceIdOf(search) : null;
-  return id === null ? [] : [{ ...open(invoiceNumberOf(id), `/invoices/${String(id)}`), foundBy: search }];
+  return id === null ? [] : [open(invoiceNumberOf(id), `/invoices/${String(id)}`)];
+}
+
+/** A standalone server has these pages too, but no timers. */
+function clusterPages(status: ClusterStatus | undefined, open: Open): PaletteGroup {
+  const isMember = status !== undefined && status.cluster !== null;
+  return {
+    name: t`Cluster`,
+    items: [
+      ...pageKeys.map(({ name, address, letter }) => open(i18n._(name), address, `G ${letter}`)),
+      open(t`Notifications`, `${CLUSTER_SETTINGS}#notifications`),
+      ...(isMember
+        ? [open(t`Timers and limits`, `${CLUSTER_SETTINGS}#timers`), open(t`Recovery`, `${CLUSTER_TAB}/repair`)]
+        : []),
+    ],
+  };
 }
 
 /** What an admin of a cluster finds besides the pages of the panel. */
@@ -111,14 +156,6 @@ function groupsOf(status: ClusterStatus, open: Open, copy: (command: string) => 
   const restart = status.database.restart_command;
   const commands = [panelCommand(status.server.commands, 'status'), ...(restart === null ? [] : [restart])];
   return [
-    {
-      name: t`Cluster`,
-      items: [
-        ...pageKeys.map(({ name, address, letter }) => open(i18n._(name), address, `G ${letter}`)),
-        open(t`Notifications`, `${CLUSTER_SETTINGS}#notifications`),
-        open(t`Timers and limits`, `${CLUSTER_SETTINGS}#timers`),
-      ],
-    },
     {
       name: t`Servers`,
       items: membersOf(status).map((node) => open(node.display_name, serverAddress(node.id), node.address)),
