@@ -84,6 +84,7 @@ export function useRowForm<Row, Values extends FieldValues, Body extends object,
       // Do not save a row without changes.
       reasons: row !== null && !isDirty ? [...reasons, t`Nothing is changed yet.`] : reasons,
       replaced,
+      isDirty,
       conflict:
         row !== null && isRowChanged(save.error)
           ? {

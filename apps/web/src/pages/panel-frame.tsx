@@ -61,6 +61,11 @@ export function PanelFrame() {
       <div className="min-h-dvh md:grid md:grid-cols-[13.5rem_1fr] print:block">
         <a
           href="#content"
+          onClick={(event) => {
+            // The browser would add an entry to its history that the router cannot count (ui/guarded-history.ts).
+            event.preventDefault();
+            content.current?.focus();
+          }}
           className="sr-only z-50 rounded-md bg-surface px-3 py-2 focus:not-sr-only focus:fixed focus:start-2 focus:top-2"
         >
           {t`Skip to the content`}

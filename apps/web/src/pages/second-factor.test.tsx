@@ -4,7 +4,7 @@ import decodeQR from 'qr/decode.js';
 import { expect, test } from 'vitest';
 import { agoIso } from '../testing/node-fixtures.ts';
 import { me } from '../testing/panel-fixtures.ts';
-import { openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
+import { mayUnload, openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -71,7 +71,9 @@ test('turning it on shows a code for the app, and then the recovery codes until 
   ]);
   const close = codes.getByRole<HTMLButtonElement>('button', { name: 'Close' });
   expect(close.disabled).toBe(true);
+  expect(mayUnload()).toBe(false);
   await user.click(codes.getByLabelText('I have saved them'));
+  expect(mayUnload()).toBe(true);
   await user.click(close);
   expect(await screen.findByText(/Recovery codes that are left: 9\./)).toBeTruthy();
 });

@@ -2,7 +2,7 @@ import type { ApiToken } from '@proxpanel/contracts/accounts/api-tokens';
 import { screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
-import { openPanel, server, signedInAs, serveInTests } from '../testing/panel.tsx';
+import { mayUnload, openPanel, server, signedInAs, serveInTests } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -43,7 +43,9 @@ test('an admin creates a token, sees it once, and revokes it', async () => {
   await user.click(form.getByRole('button', { name: 'Create token' }));
   await screen.findByDisplayValue('ppt_new');
   expect(bodies).toEqual([{ name: 'robot', scopes: ['metrics'], expires_in_days: 365, own_password: 'own' }]);
+  expect(mayUnload()).toBe(false);
   await user.click(screen.getByRole('button', { name: 'I have saved it' }));
+  expect(mayUnload()).toBe(true);
   expect(screen.queryByDisplayValue('ppt_new')).toBeNull();
   await user.click(await screen.findByRole('button', { name: 'Remove robot' }));
   await user.click(await screen.findByRole('button', { name: 'Remove' }));

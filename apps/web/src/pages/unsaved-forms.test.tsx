@@ -12,7 +12,7 @@ import {
   subscriber,
   subscriberPage,
 } from '../testing/panel-fixtures.ts';
-import { openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
+import { mayUnload, openPanel, refusal, server, serveInTests, signedInAs } from '../testing/panel.tsx';
 
 serveInTests();
 
@@ -75,7 +75,6 @@ test('a form says that the outcome is unknown, and the next form has a new key',
   expect(new Set(keys).size).toBe(2);
 });
 
-const mayUnload = () => window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
 const returnToTab = () => document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
 
 test.each([

@@ -3,16 +3,22 @@ import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import type { UserRole } from '@proxpanel/contracts/roles';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { QueryClientProvider } from '@tanstack/react-query';
-import { cleanup, render, screen, within, type BoundFunctions, type queries } from '@testing-library/react';
+import { act, cleanup, render, screen, within, type BoundFunctions, type queries } from '@testing-library/react';
 import userEvent, { type UserEvent } from '@testing-library/user-event';
 import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { Profiler } from 'react';
-import { MemoryRouter, useLocation, type InitialEntry } from 'react-router';
+import {
+  UNSAFE_createMemoryHistory as createMemoryHistory,
+  unstable_HistoryRouter as Router,
+  useLocation,
+  type InitialEntry,
+} from 'react-router';
 import { afterAll, afterEach, beforeAll } from 'vitest';
 import { makeQueryClient } from '../api/query-client.ts';
 import { PanelRoutes } from '../pages/panel-routes.tsx';
 import { resetClusterPage } from '../stores/cluster-page.ts';
+import { guardedHistory } from '../ui/guarded-history.ts';
 import { figures } from './figure-fixtures.ts';
 import {
   coaStatus,
@@ -146,12 +152,25 @@ export function renderCount(): number {
   return renders;
 }
 
+let history = createMemoryHistory();
+
+/** Presses the browser's Back button. */
+export async function pressBack(): Promise<void> {
+  await act(async () => history.go(-1));
+}
+
+/** Says whether the browser would reload the page without asking. */
+export function mayUnload(): boolean {
+  return window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+}
+
 /** Opens the panel at an address. With a `state`, this is what the browser does after a reload. */
 export function openPanel(address: InitialEntry): UserEvent {
   const user = userEvent.setup();
+  history = createMemoryHistory({ initialEntries: [address], v5Compat: true });
   render(
     <QueryClientProvider client={makeQueryClient()}>
-      <MemoryRouter initialEntries={[address]}>
+      <Router history={guardedHistory(history)}>
         <Profiler
           id="panel"
           onRender={() => {
@@ -161,7 +180,7 @@ export function openPanel(address: InitialEntry): UserEvent {
           <PanelRoutes />
         </Profiler>
         <ShownAddress />
-      </MemoryRouter>
+      </Router>
     </QueryClientProvider>,
   );
   return user;

@@ -1,6 +1,7 @@
 /** Fields that several dialogs ask for before something important is done. */
 import { t } from '@lingui/core/macro';
 import { TextField } from './field.tsx';
+import { Unsaved } from './unsaved.tsx';
 
 interface TypedProps {
   value: string;
@@ -17,15 +18,18 @@ interface ReasonFieldProps extends TypedProps {
 /** Asks why something is done. */
 export function ReasonField({ hint = t`Shown in the history.`, isNeeded = false, value, onChange }: ReasonFieldProps) {
   return (
-    <TextField
-      label={isNeeded ? t`Reason` : t`Reason (optional)`}
-      hint={hint}
-      maxLength={500}
-      value={value}
-      onChange={(event) => {
-        onChange(event.currentTarget.value);
-      }}
-    />
+    <>
+      <TextField
+        label={isNeeded ? t`Reason` : t`Reason (optional)`}
+        hint={hint}
+        maxLength={500}
+        value={value}
+        onChange={(event) => {
+          onChange(event.currentTarget.value);
+        }}
+      />
+      {value.trim() === '' ? null : <Unsaved />}
+    </>
   );
 }
 

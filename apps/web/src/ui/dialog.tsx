@@ -1,5 +1,6 @@
 import { Dialog as Primitive } from 'radix-ui';
-import { useState, type ReactNode } from 'react';
+import { useId, useState, type ReactNode } from 'react';
+import { askBeforeClosing, DialogIdContext } from './unsaved-guards.ts';
 
 interface DialogProps {
   title: string;
@@ -40,6 +41,7 @@ export function Dialog({
   isDrawer = false,
 }: DialogProps) {
   const [opener] = useState(() => document.activeElement);
+  const id = useId();
   const holdOpen = (event: Event): void => {
     if (!closable) event.preventDefault();
   };
@@ -47,7 +49,7 @@ export function Dialog({
     <Primitive.Root
       open
       onOpenChange={(open) => {
-        if (!open && closable) onClose();
+        if (!open && closable) askBeforeClosing(id, onClose);
       }}
     >
       <Primitive.Portal>
@@ -80,7 +82,7 @@ export function Dialog({
                 <div className="text-muted">{description}</div>
               </Primitive.Description>
             </div>
-            {children}
+            <DialogIdContext value={id}>{children}</DialogIdContext>
           </div>
           <div
             data-footer

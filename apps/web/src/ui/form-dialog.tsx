@@ -1,9 +1,10 @@
 import { t } from '@lingui/core/macro';
-import { useEffect, useId, useRef, type ReactNode, type SubmitEvent } from 'react';
+import { useId, useState, type ReactNode, type SubmitEvent } from 'react';
 import { Banner } from './banner.tsx';
 import { Button } from './button.tsx';
 import { Dialog } from './dialog.tsx';
 import { FormFault, type ShownFault } from './form-fault.tsx';
+import { Unsaved } from './unsaved.tsx';
 import { WriteButton } from './write-button.tsx';
 
 /** A typed value that was lost when the newer row was loaded. `now` is the value in the newer row. */
@@ -29,6 +30,8 @@ interface FormDialogProps {
   conflict?: { sentence: string; isLoading: boolean; loadNewer: () => void } | null;
   /** Set after the newer row was loaded: the typed values that it replaced. */
   replaced?: readonly Replaced[] | null;
+  /** False: the fields have their first values again, so closing loses nothing. */
+  isDirty?: boolean;
   wide?: boolean;
   onSubmit: (event: SubmitEvent<HTMLFormElement>) => void;
   onClose: () => void;
@@ -39,7 +42,7 @@ interface FormDialogProps {
 export function FormDialog(props: FormDialogProps) {
   const { title, description, action, busy, reasons, fault, conflict = null, replaced = null, wide = false } = props;
   const id = useId();
-  const noteInput = useUnloadWarning();
+  const [hasInput, setHasInput] = useState(false);
   return (
     <Dialog
       title={title}
@@ -56,7 +59,13 @@ export function FormDialog(props: FormDialogProps) {
       }
     >
       {replaced === null ? null : <ReplacedNotice replaced={replaced} />}
-      <form id={id} noValidate className="flex flex-col gap-4" onInput={noteInput} onSubmit={props.onSubmit}>
+      <form
+        id={id}
+        noValidate
+        className="flex flex-col gap-4"
+        onInput={() => setHasInput(true)}
+        onSubmit={props.onSubmit}
+      >
         {props.children}
       </form>
       {conflict === null ? null : (
@@ -71,25 +80,9 @@ export function FormDialog(props: FormDialogProps) {
         </Banner>
       )}
       <FormFault fault={fault} />
+      {hasInput && props.isDirty !== false ? <Unsaved /> : null}
     </Dialog>
   );
-}
-
-/** After the returned function was called, the browser asks before it reloads or closes the page. */
-function useUnloadWarning(): () => void {
-  const hasInput = useRef(false);
-  useEffect(() => {
-    const warn = (event: Event): void => {
-      if (hasInput.current) event.preventDefault();
-    };
-    window.addEventListener('beforeunload', warn);
-    return () => {
-      window.removeEventListener('beforeunload', warn);
-    };
-  }, []);
-  return () => {
-    hasInput.current = true;
-  };
 }
 
 function ReplacedNotice({ replaced }: { replaced: readonly Replaced[] }) {

@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { useState } from 'react';
+import { useLocation, useNavigate } from 'react-router';
 import { Button } from './button.tsx';
 import { inputClass } from './field.tsx';
 
@@ -12,22 +12,32 @@ export interface CursorPages {
   goBack: () => void;
 }
 
+/** What the browser's history stores with an address: for each list, the cursors that led to its present page. */
+interface Places {
+  cursors?: Record<string, readonly string[]>;
+}
+
 /**
- * Remembers the position in a list with keyset pages. It stores the cursors of all earlier pages, because "Previous" needs
- * them. Pass another `list` when filters or order change: the position then returns to the first page.
+ * Remembers the position in a list with keyset pages, in the browser's history. So Back and a reload return to the same page.
+ * It stores the cursors of all earlier pages, because "Previous" needs them.
+ *
+ * @param list names the list among those of the page. Pass another name when filters or order change: the position then
+ * returns to the first page.
  */
 export function useCursorPages(list: string): CursorPages {
-  const [place, setPlace] = useState<{ list: string; cursors: readonly string[] }>({ list, cursors: [] });
-  const cursors = place.list === list ? place.cursors : [];
+  const navigate = useNavigate();
+  const location = useLocation();
+  const places = location.state as Places | null;
+  const cursors = places?.cursors?.[list] ?? [];
+  const moveTo = (next: readonly string[]): void => {
+    const state: Places = { ...places, cursors: { ...places?.cursors, [list]: next } };
+    void navigate({ search: location.search }, { state, replace: true });
+  };
   return {
     cursor: cursors.at(-1),
     page: cursors.length + 1,
-    goOn: (next) => {
-      setPlace({ list, cursors: [...cursors, next] });
-    },
-    goBack: () => {
-      setPlace({ list, cursors: cursors.slice(0, -1) });
-    },
+    goOn: (next) => moveTo([...cursors, next]),
+    goBack: () => moveTo(cursors.slice(0, -1)),
   };
 }
 

@@ -1,11 +1,12 @@
 import { t } from '@lingui/core/macro';
-import { useEffect, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { leftToRight } from '../stores/language.ts';
 import { Banner } from './banner.tsx';
 import { Button } from './button.tsx';
 import { CopyButton } from './copy.tsx';
 import { Dialog } from './dialog.tsx';
 import { CheckField, SecretField } from './field.tsx';
+import { Unsaved } from './unsaved.tsx';
 
 interface SecretDialogProps {
   secret: string;
@@ -19,16 +20,6 @@ interface SecretDialogProps {
 /** Shows a secret once. The person must tick "I have saved it" before it can be closed (docs/joining.md#configure-main). */
 export function SecretDialog({ secret, fingerprint, sentence, onClose, children }: SecretDialogProps) {
   const [saved, setSaved] = useState(false);
-  useEffect(() => {
-    if (saved) return undefined;
-    const askBeforeUnload = (event: BeforeUnloadEvent): void => {
-      event.preventDefault();
-    };
-    window.addEventListener('beforeunload', askBeforeUnload);
-    return () => {
-      window.removeEventListener('beforeunload', askBeforeUnload);
-    };
-  }, [saved]);
   return (
     <Dialog
       title={t`Save this secret now`}
@@ -68,6 +59,7 @@ export function SecretDialog({ secret, fingerprint, sentence, onClose, children 
         {saved ? t`You can close this now.` : t`Close is possible once the box is ticked.`}
       </p>
       {children}
+      {saved ? null : <Unsaved isSecret />}
     </Dialog>
   );
 }

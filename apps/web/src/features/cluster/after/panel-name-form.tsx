@@ -2,8 +2,10 @@ import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { useNamePanel } from '../../../api/checklist.ts';
 import { sentenceOf } from '../../../api/errors.ts';
+import { isRecoveryPage } from '../../../stores/cluster-address.ts';
 import { Button } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/field.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 
 interface PanelNameFormProps {
   promotionId: string;
@@ -15,6 +17,7 @@ interface PanelNameFormProps {
 export function PanelNameForm({ promotionId, name }: PanelNameFormProps) {
   const save = useNamePanel(promotionId);
   const [isOpen, setIsOpen] = useState(name === null);
+  const [hasInput, setHasInput] = useState(false);
   if (!isOpen) {
     return (
       <Button
@@ -33,6 +36,7 @@ export function PanelNameForm({ promotionId, name }: PanelNameFormProps) {
     <form
       noValidate
       className="mt-2 flex max-w-md items-end gap-2 text-ink print:hidden"
+      onInput={() => setHasInput(true)}
       onSubmit={(event) => {
         event.preventDefault();
         const typed = new FormData(event.currentTarget).get('name');
@@ -41,6 +45,7 @@ export function PanelNameForm({ promotionId, name }: PanelNameFormProps) {
           {
             onSuccess: () => {
               setIsOpen(false);
+              setHasInput(false);
             },
           },
         );
@@ -60,6 +65,7 @@ export function PanelNameForm({ promotionId, name }: PanelNameFormProps) {
       <Button type="submit" busy={save.isPending} className={save.isError ? 'self-center' : ''}>
         {t`Look it up`}
       </Button>
+      {hasInput ? <Unsaved staysAt={isRecoveryPage} /> : null}
     </form>
   );
 }

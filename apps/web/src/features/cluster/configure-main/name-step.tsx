@@ -13,6 +13,7 @@ import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { unlessEmpty } from '../../../api/typed-fields.ts';
 import { StepFoot, StepNotes } from '../../../ui/wizard.tsx';
 
@@ -84,6 +85,7 @@ export function NameStep({ address, reasons }: NameStepProps) {
           {t`Configure`}
         </ReasonedButton>
       </StepFoot>
+      {formState.isDirty && !setup.isSuccess ? <Unsaved /> : null}
     </form>
   );
 }

@@ -48,7 +48,7 @@ interface GroupCardProps {
 /** Takes one answer for all suspected duplicates of a table. For money, neither answer is preferred. */
 export function GroupCard({ list, pairs, answer, main, children }: GroupCardProps) {
   const currency = useCurrency();
-  const pages = useCursorPages(String(pairs.length));
+  const pages = useCursorPages(`duplicates ${list.id} ${String(pairs.length)}`);
   const start = Number(pages.cursor ?? 0);
   const shown = pairs.slice(start, start + PAGE_ROWS);
   const isMoney = pairs[0]?.money !== undefined;

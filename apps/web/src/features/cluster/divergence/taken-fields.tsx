@@ -2,7 +2,9 @@ import { t } from '@lingui/core/macro';
 import { replacementSchemaOf } from '@proxpanel/contracts/cluster/replaceable-values';
 import type { TakenValue } from '@proxpanel/contracts/cluster/row-decisions';
 import { translatedInputFault } from '../../../api/input-faults.ts';
+import { isRecoveryPage } from '../../../stores/cluster-address.ts';
 import { TextField } from '../../../ui/field.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { consequenceOf } from './decision-words.ts';
 import { isName } from './decision.ts';
 import { bareAddress } from './row-words.ts';
@@ -55,6 +57,7 @@ export function TakenFields({ table, taken, typed, wasTried, onChange }: TakenFi
           />
         );
       })}
+      {taken.some(({ column }) => column in typed) ? <Unsaved staysAt={isRecoveryPage} /> : null}
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { z } from 'zod';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { SecretField, TextField } from '../../../ui/field.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { unlessEmpty } from '../../../api/typed-fields.ts';
 import { StepFoot, StepNotes } from '../../../ui/wizard.tsx';
 
@@ -75,6 +76,7 @@ export function AddressForm({ typed, reasons, onTest }: AddressFormProps) {
           {t`Test Connection`}
         </ReasonedButton>
       </StepFoot>
+      {formState.isDirty ? <Unsaved /> : null}
     </form>
   );
 }

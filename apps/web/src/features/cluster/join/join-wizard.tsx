@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { useConnectionTest } from '../../../api/connection-test.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { Wizard } from '../../../ui/wizard.tsx';
 import { AddressForm, type JoinInput } from './address-form.tsx';
 import { ConfirmStep } from './confirm-step.tsx';
@@ -69,6 +70,7 @@ export function JoinWizard({ ownSubscriberCount, reasons }: JoinWizardProps) {
           }}
         />
       ) : null}
+      {typed === null || join.isSuccess ? null : <Unsaved />}
     </Wizard>
   );
 }

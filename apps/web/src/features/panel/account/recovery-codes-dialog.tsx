@@ -4,6 +4,7 @@ import { Button } from '../../../ui/button.tsx';
 import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField } from '../../../ui/field.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 
 /** Shows the recovery codes once. The person must tick "I have saved them" before the dialog can be closed. */
 export function RecoveryCodesDialog({ codes, onClose }: { codes: readonly string[]; onClose: () => void }) {
@@ -36,6 +37,7 @@ export function RecoveryCodesDialog({ codes, onClose }: { codes: readonly string
           setSaved(event.currentTarget.checked);
         }}
       />
+      {saved ? null : <Unsaved isSecret />}
     </Dialog>
   );
 }

@@ -9,6 +9,7 @@ import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { scopeText } from '../../scope-text.ts';
 
 const empty: z.input<typeof createTokenBodySchema> = {
@@ -85,6 +86,7 @@ function NewToken({ token, onClose }: { token: string; onClose: () => void }) {
         readOnly
         beside={<CopyButton text={token} what={t`API token`} />}
       />
+      <Unsaved isSecret />
     </Dialog>
   );
 }

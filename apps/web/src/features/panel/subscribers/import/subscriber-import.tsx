@@ -5,6 +5,7 @@ import { useImport, type ImportChoices } from '../../../../api/subscriber-import
 import { useWrites } from '../../../../api/writes.ts';
 import { Card } from '../../../../ui/card.tsx';
 import { CheckField } from '../../../../ui/field.tsx';
+import { Unsaved } from '../../../../ui/unsaved.tsx';
 import { ColumnMapping } from './column-mapping.tsx';
 import { ExpiryQuestion } from './expiry-question.tsx';
 import { FileCard } from './file-card.tsx';
@@ -79,6 +80,7 @@ export function SubscriberImport() {
           }}
         />
       )}
+      {Object.keys(choices).length === 0 || request.data?.outcome === 'imported' ? null : <Unsaved />}
     </div>
   );
 }

@@ -9,6 +9,7 @@ import { useApiQuery } from '../../../../api/use-api-query.ts';
 import { SelectField, TextField } from '../../../../ui/field.tsx';
 import { countText } from '../../../../ui/format.ts';
 import { NotLoaded } from '../../../../ui/loaded.tsx';
+import { Unsaved } from '../../../../ui/unsaved.tsx';
 import type { BulkAction, BulkDeed } from '../../mass-change-words.ts';
 
 const NO_RESELLER = 'none';
@@ -144,6 +145,7 @@ export function BulkForm({ id, typed: { action, text }, disabled, onType, onPrev
           ))}
         </SelectField>
       ) : null}
+      {text === '' ? null : <Unsaved />}
     </form>
   );
 }
