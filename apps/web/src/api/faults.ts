@@ -1,6 +1,6 @@
 /** Converts errors of API calls for forms and dialogs. */
 import { t } from '@lingui/core/macro';
-import { ApiError, originalOf, sentenceOf } from './errors.ts';
+import { ApiError, isNotSignedIn, originalOf, sentenceOf } from './errors.ts';
 import { names, refusedBy } from './reasons.ts';
 
 /** Returns what a dialog shows for an error. null: there is no error. */
@@ -11,6 +11,11 @@ export function shownFault(error: Error | null) {
     // There is no main to which this server could point.
     const reasons = advice.length > 0 ? advice : [t`Nothing was saved.`];
     return { sentence: refusedBy(error).join(' '), original: null, reasons, isReadOnly: false, mainServer: null };
+  }
+  if (isNotSignedIn(error)) {
+    // The sign-in covers the form, so the person reads this only when they are signed in again.
+    const sentence = t`Your session had ended. Try again.`;
+    return { sentence, original: null, reasons: advice, isReadOnly: false, mainServer: null };
   }
   // This notice says that nothing was saved.
   const isReadOnly = error instanceof ApiError && error.code === 'READ_ONLY' && advice.length === 0;

@@ -59,8 +59,9 @@ function noteFailureWithoutKey(attempt: { mayBeSaved: boolean }, error: ApiError
 
 function noteFailure(attempt: { mayBeSaved: boolean }, error: ApiError): void {
   if (error.code === 'ALREADY_DONE' && unconfirmed === attempt) unconfirmed = null;
-  if (error.status >= 400 && error.status < 500) return;
-  // A read-only server says nothing about an earlier attempt.
-  attempt.mayBeSaved ||= error.code !== 'READ_ONLY';
+  // These two refuse a write before they look at its key, so they say nothing about an earlier attempt.
+  const isTurnedAway = error.code === 'READ_ONLY' || error.code === 'NOT_SIGNED_IN';
+  if (!isTurnedAway && error.status >= 400 && error.status < 500) return;
+  attempt.mayBeSaved ||= !isTurnedAway;
   error.mayBeSaved = attempt.mayBeSaved;
 }

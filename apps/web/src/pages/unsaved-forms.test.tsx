@@ -18,6 +18,9 @@ serveInTests();
 
 const saved = () => HttpResponse.json(panelSettings());
 const silence = () => HttpResponse.error();
+const notSignedIn = () => refusal(401, 'NOT_SIGNED_IN', 'Sign in first.');
+const newSession = () =>
+  HttpResponse.json({ token: 't', expires_at: new Date().toISOString(), user: { username: 'admin', role: 'admin' } });
 const readOnly = () => refusal(503, 'READ_ONLY', 'secondary server is read-only');
 
 /** Answers the writes with `replies` in turn, and returns their keys. */
@@ -41,9 +44,11 @@ test.each([
   ['a proxy’s time-out', () => HttpResponse.text('Gateway Timeout', { status: 504 })],
   ['half a reply', () => HttpResponse.text('{"settings":')],
 ])('after %s, a repeat has the same key until it is confirmed', async (_, failure) => {
-  const keys = keysOfWrites(failure, readOnly, () => refusal(401, 'NOT_SIGNED_IN', 'Sign in first.'));
+  const keys = keysOfWrites(failure, readOnly, notSignedIn);
   expect(await rename('Cedar')).toMatchObject({ mayBeSaved: true });
   expect(await rename('Cedar')).toMatchObject({ code: 'READ_ONLY', mayBeSaved: true });
+  server.use(http.post('/api/auth/refresh', notSignedIn, { once: true }));
+  expect(await rename('Cedar')).toMatchObject({ code: 'NOT_SIGNED_IN', mayBeSaved: true });
   await rename('Cedar');
   await rename('Cedar');
   expect(keys[0]).toMatch(/^[\da-f]{32}$/);
@@ -73,6 +78,25 @@ test('a form says that the outcome is unknown, and the next form has a new key',
     await user.click(screen.getByRole('button', { name: 'Cancel' }));
   }
   expect(new Set(keys).size).toBe(2);
+});
+
+test.each([
+  ['has no refresh token', () => new HttpResponse(null, { status: 204 })],
+  ['has an expired refresh token', notSignedIn],
+])('after a new sign-in in a browser that %s, a refused form asks to be sent again', async (_, refresh) => {
+  keysOfWrites(notSignedIn);
+  const user = openPanel('/settings/company');
+  await user.click(await screen.findByRole('button', { name: 'Change' }));
+  await user.type(screen.getByLabelText('Support contact'), 'x');
+  server.use(http.post('/api/auth/refresh', refresh), http.get('/api/auth/me', notSignedIn));
+  await user.click(screen.getByRole('button', { name: 'Save' }));
+  const signIn = await screen.findByRole('dialog', { name: 'Sign in again' });
+  server.use(signedInAs('admin'), http.post('/api/auth/*', newSession));
+  await user.type(within(signIn).getByLabelText('Password'), 'x{Enter}');
+  await waitFor(() => {
+    expect(signIn.isConnected).toBe(false);
+  });
+  expect(within(screen.getByRole('dialog')).getByRole('alert').textContent).toBe('Your session had ended. Try again.');
 });
 
 const returnToTab = () => document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
@@ -106,14 +130,13 @@ test.each([
   await user.type(field, 'kept');
   expect(mayUnload()).toBe(false);
 
-  server.use(http.all('/api/auth/*', () => refusal(401, 'NOT_SIGNED_IN', 'Sign in first.')));
+  server.use(http.all('/api/auth/*', notSignedIn));
   returnToTab();
   const signIn = await screen.findByRole('dialog', { name: 'Sign in again' });
-  const session = { token: 't', expires_at: new Date().toISOString(), user: { username: 'admin', role: 'admin' } };
   // The sign-in reads everything again.
   server.use(
     signedInAs('admin', { writes: closedWrites }),
-    http.post('/api/auth/*', () => HttpResponse.json(session)),
+    http.post('/api/auth/*', newSession),
     http.get('/api/*', () => refusal(503, 'DATABASE_DOWN', 'The database does not answer.')),
   );
   await user.type(within(signIn).getByLabelText('Password'), 'x{Enter}');
