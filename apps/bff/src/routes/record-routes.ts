@@ -8,6 +8,7 @@ import type {
   RecordStore,
   SettingsStore,
 } from '@proxpanel/panel/ports';
+import { createCompanyName } from '@proxpanel/panel/company-name';
 import { createDashboard, type DashboardDeps } from '@proxpanel/panel/dashboard';
 import { resolveTime } from '@proxpanel/panel/business-time';
 import { exportInvoices } from '@proxpanel/panel/export-invoices';
@@ -55,6 +56,8 @@ export function registerRecordRoutes(register: Register, deps: RecordDeps): void
   });
   register('readPanelSettings', () => settings.read());
   register('changePanelSettings', ({ user, body }) => settings.update(body, user.username));
+  const companyName = createCompanyName(settings);
+  register('readCompanyName', async () => ({ company_name: await companyName() }));
   register('readRadiusSettings', () => radiusSettings.read());
   register('changeRadiusSettings', ({ user, body }) => radiusSettings.update(body, user.username));
 }

@@ -31,6 +31,11 @@ function signIn() {
   return server.panel().post('/api/auth/login', { username: 'admin', password: server.adminPassword });
 }
 
+/** What the sign-in page reads, without a session. */
+async function companyName(): Promise<unknown> {
+  return (await server.panel().get('/api/company-name')).body;
+}
+
 /** Expects what must work whatever state the databases are in: the pages and /health. */
 async function expectServing(): Promise<void> {
   for (const path of ['/', '/settings/cluster', '/subscribers']) {
@@ -52,6 +57,7 @@ async function waitForAnswer(path: string, status: number): Promise<void> {
 test('started with both databases down, the panel serves its page and /health, and turns people away with 503', async () => {
   expect(server.postgres.isRunning()).toBe(false);
   await expectServing();
+  expect(await companyName()).toEqual({ company_name: null });
   const refused = await signIn();
   expect(refused.status).toBe(503);
   expect((refused.body as { code: string }).code).toMatch(/^(DATABASE_DOWN|STARTING)$/);
@@ -90,6 +96,11 @@ test('when Redis comes later it is used, without a restart of the panel', async 
   expect(status.notices.map(({ code }) => code)).not.toContain('redis_down');
 });
 
+test('anybody reads the company’s name, and no other setting', async () => {
+  await panel.expectOk(panel.patch('/api/settings', { row_version: 0, company_name: 'Cedar Net' }));
+  await expect.poll(companyName, { timeout: 30_000 }).toEqual({ company_name: 'Cedar Net' });
+});
+
 test('PostgreSQL going away: page and status go on, reads and writes are 503 with one sentence, nothing is lost', async () => {
   await server.postgres.stop('immediate');
   await expectServing();
@@ -105,6 +116,7 @@ test('PostgreSQL going away: page and status go on, reads and writes are 503 wit
   // A person waits for this answer, so a database that is down must not delay it for long.
   expect(performance.now() - started).toBeLessThan(10_000);
   await waitForAnswer('/read-write', 503);
+  expect(await companyName()).toEqual({ company_name: 'Cedar Net' });
 
   await server.postgres.start();
   await waitForStatus(panel, 'writes to be back', ({ writes }) => writes.allowed);

@@ -39,6 +39,7 @@ const QUERIES = {
   // Read once for each dialog, so the confirmed date is the one that is saved. If it were read again after a renewal with an
   // unknown outcome, the repeat would renew twice.
   previewRenewal: { prefix: [], staleTime: 'static', gcTime: 0 },
+  readCompanyName: PANEL,
   readInvoice: PANEL,
   readPanelSettings: { ...PANEL, staleTime: 60_000 },
   readRadiusSettings: PANEL,

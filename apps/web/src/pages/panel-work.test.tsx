@@ -199,6 +199,16 @@ test('a file that is no image is refused before it is sent, and by the server wh
   expect(sent).toBe(1);
 });
 
+test('the sign-in page shows the company’s name', async () => {
+  server.use(
+    http.get('/api/auth/me', () => refusal(401, 'NOT_SIGNED_IN', 'Nobody is signed in.')),
+    http.get('/api/company-name', () => HttpResponse.json({ company_name: 'Cedar Net' })),
+  );
+  openPanel('/sign-in');
+  await screen.findByRole('heading', { name: 'Cedar Net' });
+  await expect.poll(() => document.title).toBe('Sign in · Cedar Net');
+});
+
 test('the logo takes the place of the name, also where one signs in, and the background says nothing', async () => {
   const image = { media_type: 'image/png', size_bytes: 70, uploaded_at: agoIso(60_000) };
   const uploads = [

@@ -47,6 +47,7 @@ const refreshed = http.post('/api/auth/refresh', () =>
 export const server = setupServer(
   refreshed,
   http.get('/api/uploads', () => HttpResponse.json({ uploads: [] })),
+  http.get('/api/company-name', () => HttpResponse.json({ company_name: null })),
   http.get('/api/nas/heard', () => HttpResponse.json({ routers: [] })),
   http.get('/api/nas', () => HttpResponse.json({ devices: [], radius_address: '10.0.0.1' })),
   http.get('/api/nas/coa', () => HttpResponse.json(coaStatus())),

@@ -126,6 +126,11 @@ export const usageReplySchema = z.object({
   quota: quotaUseSchema.nullable().optional(),
 });
 
+export const companyNameReplySchema = z.object({
+  /** null: the database is down, and this server has not read the name before. */
+  company_name: z.string().nullable(),
+});
+
 /** Settings of the panel. The cluster has separate settings. */
 export const panelSettingsSchema = z.object({
   company_name: z.string(),

@@ -156,6 +156,14 @@ export const recordEndpoints = {
     body: changeRadiusSettingsBodySchema,
     reply: radiusSettingsReplySchema,
   },
+  readCompanyName: {
+    access: 'everyone',
+    runsOn: 'any',
+    method: 'GET',
+    path: '/api/company-name',
+    summary: "The company's name: the sign-in page shows it",
+    reply: records.companyNameReplySchema,
+  },
   listUploads: {
     access: 'everyone',
     runsOn: 'any',
