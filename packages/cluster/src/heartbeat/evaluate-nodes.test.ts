@@ -91,16 +91,17 @@ test('a node that answers no probe is unreachable', () => {
   expect(evaluateNode(context, membership, rowOf(2)).status).toBe('unreachable');
 });
 
+const promotionOf = (nodeId: number) => ({
+  promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
+  term: 1,
+  timeline: 2,
+  fork_lsn: '0/1',
+  node_id: nodeId,
+  at: timeOf(1_000),
+});
+
 test('a new main gives its secondaries time for their first heartbeat, and so does a panel that has just started', () => {
   const silent = rowOf(2, { last_heartbeat_at: timeOf(day) });
-  const promotionOf = (nodeId: number) => ({
-    promotion_id: 'a3f0c1de-0000-4000-8000-000000000001',
-    term: 1,
-    timeline: 2,
-    fork_lsn: '0/1',
-    node_id: nodeId,
-    at: timeOf(1_000),
-  });
   const statusWith = (changes: Partial<Membership>, startedMs = 0) => {
     const { context, membership } = aMain([], changes);
     Object.assign(context.own, { startedMs });
@@ -110,6 +111,15 @@ test('a new main gives its secondaries time for their first heartbeat, and so do
   expect(statusWith({ promotions: [promotionOf(2)] })).toBe('offline');
   expect(statusWith({ promotions: [{ ...promotionOf(1), at: timeOf(day) }] })).toBe('offline');
   expect(statusWith({}, BOOT_MS - 1_000)).toBe('online');
+});
+
+test('dates a lost main’s last heartbeat from its time as main, not from its earlier time as a secondary', () => {
+  const main = aMain([], { promotions: [{ ...promotionOf(1), at: timeOf(40_000) }] });
+  beats(day)(main);
+  const ageWith = (stored: string | null) =>
+    evaluateNode(main.context, main.membership, rowOf(2, { last_heartbeat_at: stored })).reason.sentence;
+  expect(ageWith(timeOf(50_000))).toContain('The last heartbeat came 50 s ago');
+  expect(ageWith(timeOf(2 * day))).toBe(ageWith(null));
 });
 
 test('main tells once that a node is offline, and again when it is back; a late one is no news', async () => {

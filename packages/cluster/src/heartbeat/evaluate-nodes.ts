@@ -19,7 +19,7 @@ export function evaluateNode(context: HeartbeatContext, membership: Membership, 
   const nowMs = context.clock.nowMs();
   const heartbeat = context.memory.heartbeats.get(row.id);
   const storedAtMs = row.last_heartbeat_at === null ? null : Date.parse(row.last_heartbeat_at);
-  const heartbeatAtMs = heartbeat?.atWallMs ?? storedAtMs;
+  const heartbeatAtMs = lastHeartbeatMs(heartbeat?.atWallMs, storedAtMs, becameMainMs(membership));
   const probe = context.memory.probes.get(row.id);
   const { positions } = context.memory;
   const sender = positions === null ? null : senderOf(positions, row.id);
@@ -37,13 +37,23 @@ export function evaluateNode(context: HeartbeatContext, membership: Membership, 
   });
 }
 
+/**
+ * This server's own memory comes first, because another server's clock may have dated the row. But what it heard before its
+ * last promotion may be from an earlier time as main. The node has then been main since, and has written its own row.
+ */
+function lastHeartbeatMs(heardAtMs: number | undefined, storedAtMs: number | null, mainSinceMs: number): number | null {
+  if (heardAtMs === undefined) return storedAtMs;
+  return heardAtMs < mainSinceMs ? Math.max(heardAtMs, storedAtMs ?? 0) : heardAtMs;
+}
+
+/** Returns when this server was last promoted (wall clock, ms), or 0 if it never was. */
+function becameMainMs({ promotions, node_id: nodeId }: Membership): number {
+  return Math.max(0, ...promotions.filter((each) => each.node_id === nodeId).map(({ at }) => Date.parse(at)));
+}
+
 /** Returns for how long this server can have heard heartbeats: since it became main, or since its panel started. */
-function listeningMs(context: HeartbeatContext, { promotions, node_id: nodeId }: Membership): number {
-  const becameMainMs = Math.max(
-    0,
-    ...promotions.filter((each) => each.node_id === nodeId).map(({ at }) => Date.parse(at)),
-  );
-  return Math.min(context.clock.nowMs() - becameMainMs, bootMs(context) - context.own.startedMs);
+function listeningMs(context: HeartbeatContext, membership: Membership): number {
+  return Math.min(context.clock.nowMs() - becameMainMs(membership), bootMs(context) - context.own.startedMs);
 }
 
 /**
