@@ -3,7 +3,7 @@ import { screen, waitFor, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { cloningStatus, failedPhases, joiningStatus } from '../testing/join-fixtures.ts';
-import { openPanel, server, shownAddress, statusIs, serveInTests } from '../testing/panel.tsx';
+import { openPanel, refusal, server, shownAddress, statusIs, serveInTests } from '../testing/panel.tsx';
 import { standaloneStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
@@ -218,4 +218,43 @@ test.each([
   const button = await screen.findByRole('link', { name: label });
   expect(button.getAttribute('href')).toBe(address);
   expect(button.parentElement?.textContent).toBe(`DC2 Secondary follows DC1 Primary as a live copy.${label}`);
+});
+
+const nameIsTaken = () => refusal(400, 'INVALID_REQUEST', 'That name is taken.', { field: 'display_name' });
+
+test('the refusal of a name is gone after the name is corrected', async () => {
+  const { send } = connectionChecksAre();
+  server.use(http.post('/api/cluster/setup-secondary', nameIsTaken));
+  const user = await openJoin();
+  await user.click(screen.getByLabelText('Cluster Secret'));
+  await user.paste(secret);
+  const passTestAs = async (typed: string): Promise<void> => {
+    await user.type(screen.getByLabelText('Display name'), `${typed}{Enter}`);
+    await send(
+      connectionCheckNames.map((name) => check(name)),
+      true,
+    );
+    await screen.findByText(/^Everything needed is in place to join/);
+    await user.keyboard('{Escape}');
+    await user.click(await screen.findByRole('checkbox'));
+  };
+  await passTestAs('DC1');
+  await user.click(screen.getByRole('button', { name: 'Join Cluster' }));
+  await screen.findByText('That name is taken.');
+  await user.click(screen.getByRole('button', { name: 'Back' }));
+  await passTestAs('b');
+  expect(screen.queryByText('That name is taken.')).toBeNull();
+});
+
+test('the refusal of main’s name is gone after the name is corrected', async () => {
+  statusIs(() => standaloneStatus());
+  server.use(http.post('/api/cluster/setup-main', nameIsTaken));
+  const user = openPanel('/settings/cluster/set-up/main');
+  const field = await screen.findByLabelText('Display name');
+  await user.type(field, 'DC1{Enter}');
+  await screen.findAllByText('That name is taken.');
+  await user.type(field, 'b');
+  await waitFor(() => {
+    expect(screen.queryAllByText('That name is taken.')).toEqual([]);
+  });
 });

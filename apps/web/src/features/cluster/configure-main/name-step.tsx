@@ -5,7 +5,7 @@ import { inputResolver } from '../../../api/input-faults.ts';
 import { useForm } from 'react-hook-form';
 import { Link } from 'react-router';
 import { z } from 'zod';
-import { ApiError } from '../../../api/errors.ts';
+import { ApiError, wholeTextOf } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
@@ -43,9 +43,8 @@ export function NameStep({ address, reasons }: NameStepProps) {
       { body },
       {
         onError: (error) => {
-          if (!(error instanceof ApiError)) return;
-          if (error.field === 'address' || error.field === 'display_name')
-            setError(error.field, { message: error.message });
+          const field = fieldOf(error);
+          if (field !== null) setError(field, { message: wholeTextOf(error) });
         },
       },
     );
@@ -67,7 +66,7 @@ export function NameStep({ address, reasons }: NameStepProps) {
           {...register('address')}
         />
       </div>
-      <FormFault fault={shownFault(setup.error)} />
+      <FormFault fault={fieldOf(setup.error) === null ? shownFault(setup.error) : null} />
       <Changes />
       <StepNotes
         happens={t`This server keeps its data and goes on as before. Nobody is interrupted.`}
@@ -88,6 +87,12 @@ export function NameStep({ address, reasons }: NameStepProps) {
       {formState.isDirty && !setup.isSuccess ? <Unsaved /> : null}
     </form>
   );
+}
+
+/** A field's refusal stands only beside that field, where it goes away when the person corrects it. */
+function fieldOf(error: Error | null): 'address' | 'display_name' | null {
+  const field = error instanceof ApiError ? error.field : null;
+  return field === 'address' || field === 'display_name' ? field : null;
 }
 
 /** Lists what the server changes in PostgreSQL (docs/joining.md#postgresql-on-main). */

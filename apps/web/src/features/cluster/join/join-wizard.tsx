@@ -29,6 +29,8 @@ export function JoinWizard({ ownSubscriberCount, reasons }: JoinWizardProps) {
   const join = useApiAction('setupSecondary');
   const startTest = (input: JoinInput): void => {
     const { main_address, cluster_secret } = input;
+    // A refusal was about the earlier input.
+    join.reset();
     setTyped(input);
     setIsTesting(true);
     test.run({ main_address, cluster_secret });
