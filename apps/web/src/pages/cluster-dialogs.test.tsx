@@ -4,7 +4,7 @@ import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { mainNode, secondaryNode } from '../testing/node-fixtures.ts';
 import { openPanel, refusal, server, serveInTests, shownAddress, statusIs } from '../testing/panel.tsx';
-import { mainStatus, secondaryStatus } from '../testing/status-fixtures.ts';
+import { mainStatus, secondaryStatus, standaloneStatus } from '../testing/status-fixtures.ts';
 
 serveInTests();
 
@@ -70,4 +70,19 @@ test('a server is renamed on its own page; a name that is taken is said under th
   await type('Tripoli');
   expect(await screen.findByRole('article', { name: 'Tripoli' })).toBeTruthy();
   expect(shownAddress()).toBe('/settings/cluster/servers/2');
+});
+
+test.each([
+  ['', 'switch'],
+  ['', 'only-main'],
+  ['', 'shut-writes'],
+  ['', 'leave'],
+  ['/configure', 'disband'],
+])('a standalone server shows the page behind the dialog %s/%s', async (page, dialog) => {
+  statusIs(() => standaloneStatus());
+  openPanel(`/settings/cluster${page}/${dialog}`);
+  await waitFor(() => {
+    expect(shownAddress()).toBe(`/settings/cluster${page}`);
+  });
+  expect(screen.queryByRole('dialog')).toBeNull();
 });

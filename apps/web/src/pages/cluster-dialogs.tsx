@@ -1,6 +1,6 @@
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import { useState } from 'react';
-import { Navigate, useParams, useSearchParams } from 'react-router';
+import { Navigate, useLocation, useParams, useSearchParams } from 'react-router';
 import { ChoiceDialog } from '../features/cluster/cluster-settings/choice-dialog.tsx';
 import { LeaveOutDialog } from '../features/cluster/after/leave-out-dialog.tsx';
 import { ClaimMainDialog } from '../features/cluster/divergence/claim-main-dialog.tsx';
@@ -21,6 +21,7 @@ import { ShutWritesDialog } from '../features/cluster/writes/shut-writes-dialog.
 import {
   CLUSTER_SETTINGS,
   CLUSTER_TAB,
+  pageBehind,
   settingChoices,
   type ClusterDialog as Dialog,
 } from '../stores/cluster-address.ts';
@@ -29,6 +30,11 @@ import { useClusterView } from './cluster-view.ts';
 /** Shows the dialog that belongs to the page's address (stores/cluster-address.ts). */
 export function ClusterDialog({ kind }: Pick<Dialog, 'kind'>) {
   const { status, isStale } = useClusterView();
+  const { pathname } = useLocation();
+  // A bookmark or an old message may lead here. Only the state at the opening counts, because Leave and Disband show their result
+  // when the cluster is gone.
+  const [hasCluster] = useState(status.cluster !== null || (kind === 'leave' && status.actions.leave.allowed));
+  if (!hasCluster) return <Navigate to={pageBehind(pathname)} replace />;
   switch (kind) {
     case 'promote':
       return <PromoteDrawer status={status} isStale={isStale} />;
