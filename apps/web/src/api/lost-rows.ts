@@ -75,16 +75,37 @@ interface RowOutcomes {
 export const openRowsOf = (list: LostRowList | null, reply: AddedRows | undefined): RowCounts =>
   list === null ? {} : countMissingRows(list, reply?.counts, reply?.given_up_counts);
 
+const isLong = (list: LostRowList | null): boolean =>
+  (list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0) >
+  MAX_POLLED_ROWS;
+
 export function useRowOutcomes(list: LostRowList | null): RowOutcomes {
-  const size = list?.tables.reduce((sum, { created, changed, deleted }) => sum + created + changed + deleted, 0) ?? 0;
   const { data, isFetched, isEnabled } = useQuery({
     ...addedRowsQuery(list?.id ?? ''),
     enabled: useIsKept(list),
     // Main settles rows by itself too.
-    refetchInterval: ({ state }) =>
-      size <= MAX_POLLED_ROWS && totalOf(openRowsOf(list, state.data)) > 0 ? REFETCH_MS : false,
+    refetchInterval: ({ state }) => (!isLong(list) && totalOf(openRowsOf(list, state.data)) > 0 ? REFETCH_MS : false),
   });
   return { open: openRowsOf(list, data), reply: data, isLoading: isEnabled && !isFetched };
+}
+
+/**
+ * Keeps the outcomes of a long list fresh while something else settles its rows, such as an "Add all" from before a reload. It
+ * polls only the number of settled rows, which is cheap, and reads the outcomes again when that has changed.
+ */
+export function useSettledElsewhere(list: LostRowList | null, enabled: boolean): void {
+  const id = list?.id ?? '';
+  useQuery({
+    queryKey: [...queryKeys.addAll(id), 'settled'],
+    queryFn: async ({ client, queryKey, signal }) => {
+      const { settled } = await call('addingProgress', { signal, params: { id } });
+      if (settled !== (client.getQueryData<number>(queryKey) ?? 0))
+        await client.invalidateQueries({ queryKey: queryKeys.addedRows(id), exact: true });
+      return settled;
+    },
+    enabled: enabled && isLong(list),
+    refetchInterval: REFETCH_MS,
+  });
 }
 
 /** Returns whether the server of this list has not rejoined, and main has taken none of its rows. */

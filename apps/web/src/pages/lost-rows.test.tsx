@@ -1,5 +1,5 @@
 import type { AddedRow, LostRowList, Parting } from '@proxpanel/contracts/cluster/lost-rows';
-import { fireEvent, screen, within } from '@testing-library/react';
+import { cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { http, HttpResponse } from 'msw';
 import { expect, test } from 'vitest';
 import { promotion } from '../testing/operation-fixtures.ts';
@@ -303,6 +303,20 @@ test('main stays on a tie; Add all takes the changes too, and then Rejoin needs 
   await screen.findByRole('heading', { name: 'Rejoin DC1 Primary' });
   expect(screen.getByRole('button', { name: 'Rejoin' })).toHaveProperty('disabled', false);
   expect(bodies).toEqual([{ preview: true, with_changes: true }, { with_changes: true }]);
+});
+
+test('a reload before the first row is added does not ask again which server stays main', async () => {
+  statusIs(() => divergedStatus());
+  partingIs({ lists: [lostRowList()] }, [ofOther]);
+  server.use(http.post('/api/cluster/lost-rows/:id/add-all', () => Promise.withResolvers<never>().promise));
+  const user = openPanel('/settings/cluster/repair');
+  await screen.findByText(/^Recommended: keep DC2 Secondary/);
+  await press(user, 'Keep DC2 Secondary');
+  await screen.findByRole('button', { name: 'Add all' });
+  cleanup();
+  openPanel('/settings/cluster/repair');
+  await screen.findByRole('button', { name: 'Add all' });
+  expect(sessionStorage.getItem('proxpanel.kept_main')).toContain(lostRowList().id);
 });
 
 test('the rows differ since the oldest of them, not since the promotion', async () => {

@@ -157,3 +157,14 @@ test('Give up the rest names renewals, later changes and sums', async () => {
   for (const text of ['c7 (renewed) · and 119 more', 'Created: 1 · Sum: €25.00', 'c7 (€25.00)'])
     expect(dialog.getByText(text)).toBeTruthy();
 });
+
+test('after a reload, the count of a long list follows the "Add all" that still runs', async () => {
+  const main = mainWithRows(Array.from({ length: 2_001 }, () => ({})));
+  // The preview waits for that call.
+  main.run = () => Promise.withResolvers<never>().promise;
+  main.settle(0);
+  openPanel(RECOVERY);
+  await screen.findByText(/so far: 1\. Left: 2,000\./);
+  main.settle(1);
+  await screen.findByText(/so far: 2\. Left: 1,999\./);
+});

@@ -1,6 +1,6 @@
 /**
  * State of the Cluster tab that is not in the page's address: the secret that is shown only once, the report that the admin
- * has closed, and numbers that are typed but not saved.
+ * has closed, the choice to keep main, and numbers that are typed but not saved.
  */
 import type { ClusterSettings } from '@proxpanel/contracts/cluster/settings';
 import { create } from 'zustand';
@@ -66,9 +66,18 @@ export const useTypedSettings = create<TypedSettingsState>()(
   ),
 );
 
+/** The list of an old main's rows for which the admin has chosen to keep the present main. It outlasts a reload. */
+export const useKeptMain = create<{ listId: string | null }>()(
+  persist((): { listId: string | null } => ({ listId: null }), {
+    name: 'proxpanel.kept_main',
+    storage: createJSONStorage(() => window.sessionStorage),
+  }),
+);
+
 /** Clears all state. Called at sign-out, so that the next person sees no secret. */
 export function resetClusterPage(): void {
   useTypedSettings.setState({ typed: {} });
+  useKeptMain.setState({ listId: null });
   window.localStorage.removeItem(DISMISSED_KEY);
   useClusterPage.setState({ secret: null, dismissedOperationId: null });
 }

@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { useState } from 'react';
 import { useMayGoBack } from '../../../api/lost-rows.ts';
+import { useKeptMain } from '../../../stores/cluster-page.ts';
 import { useLast } from '../../../ui/use-last.ts';
 import { ChooseMain, GoingBack } from './choose-main.tsx';
 import { isRejoining, lostNothing } from './sides.ts';
@@ -9,12 +10,15 @@ import type { Step } from '../../../ui/step.tsx';
 import { useGoingBack } from './use-going-back.ts';
 import type { Repair } from './use-repair.ts';
 
-/** Keeping main changes nothing on the servers. So only this page knows that choice, until the first row is added. */
+/** Keeping main changes nothing on the servers. So only this browser tab knows that choice, until the first row is added. */
 export function useChoiceStep(status: ClusterStatus, { sides, old, parting, mainName }: Repair): Step[] {
   const { operation } = status;
   // The question returns with each list that the admin has not seen.
   const listId = old?.list?.id ?? null;
-  const [keptFor, setKeptFor] = useState<string | null>();
+  const keptFor = useKeptMain((state) => state.listId);
+  // This choice is not stored, because nothing would tell it from that of a later failover.
+  const [isKeptWithoutList, setKeptWithoutList] = useState(false);
+  const isKept = listId === null ? isKeptWithoutList : keptFor === listId;
   const [hasClaimed, setClaimed] = useState(false);
   const { runningId, failed, onBegun } = useGoingBack(operation);
   const mayGoBack = useMayGoBack(old?.list ?? null);
@@ -27,7 +31,7 @@ export function useChoiceStep(status: ClusterStatus, { sides, old, parting, main
   if (isFinal) return wasNeeded ? [{ ...done, content: null }] : [];
   const hasGoneBack =
     operation?.goes_back === true && operation.state === 'completed' && operation.to_node_id !== old?.node.id;
-  const isChosen = old !== undefined && (hasClaimed || hasGoneBack || keptFor === listId || isRejoining(status, old));
+  const isChosen = old !== undefined && (hasClaimed || hasGoneBack || isKept || isRejoining(status, old));
   const content = (
     <ChooseMain
       status={status}
@@ -37,7 +41,7 @@ export function useChoiceStep(status: ClusterStatus, { sides, old, parting, main
       isChosen={isChosen}
       failed={failed}
       onGoingBack={onBegun}
-      onKeep={() => setKeptFor(listId)}
+      onKeep={() => (listId === null ? setKeptWithoutList(true) : useKeptMain.setState({ listId }))}
       onClaimed={() => setClaimed(true)}
     />
   );

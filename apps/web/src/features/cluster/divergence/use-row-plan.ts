@@ -2,7 +2,7 @@ import { BUSINESS_TABLES, type AddAllResult, type LostRowList } from '@proxpanel
 import { totalOf, type RowCounts } from '@proxpanel/contracts/cluster/missing-rows';
 import { useEffect, useMemo, useState } from 'react';
 import { useAddAllPreview, useAddAllRows, useAnswerDuplicates } from '../../../api/add-all.ts';
-import { useRowOutcomes } from '../../../api/lost-rows.ts';
+import { useRowOutcomes, useSettledElsewhere } from '../../../api/lost-rows.ts';
 import {
   afterAnswer,
   countSettled,
@@ -64,6 +64,7 @@ export function useRowPlan(list: LostRowList | null, isOpen: boolean): RowPlan {
   const answer = useAnswerDuplicates((result, { listId, pairs }) =>
     keep(listId, result, findings && afterAnswer(findings, pairs, result)),
   );
+  useSettledElsewhere(list, isOpen && openCount > 0 && reply !== undefined && !add.isPending && !answer.isPending);
   const [splitTables, setSplitTables] = useState<readonly string[]>([]);
   const questions = useMemo(() => questionsOf(reply, findings, splitTables), [reply, findings, splitTables]);
   const isRunning = add.isPending || (mayPreview && preview.isPlaceholderData);
