@@ -23,9 +23,9 @@ export const ServerChip = memo(function ServerChip({ place, role, verdict }: Ser
   return (
     <Link
       to={CLUSTER_TAB}
-      className={`flex min-h-(--touch) min-w-0 items-start gap-2 rounded-lg border px-3 py-2 text-sm hover:border-line-strong max-md:rounded-full max-md:py-1.5 ${level === 'act_now' ? 'border-bad/40 bg-bad-soft' : 'border-line bg-surface'}`}
+      className={`flex min-h-(--touch) min-w-0 items-start gap-2 rounded-lg border px-3 py-2 text-sm hover:border-line-strong max-md:items-center max-md:rounded-full max-md:py-1.5 ${level === 'act_now' ? 'border-bad/40 bg-bad-soft' : 'border-line bg-surface'}`}
     >
-      <span className="mt-0.5">
+      <span className="md:mt-0.5">
         <LevelIcon level={level} />
       </span>
       <span className="min-w-0">

@@ -58,8 +58,9 @@ function TokenTable({ tokens, onRevoke }: { tokens: readonly ApiToken[]; onRevok
       key: 'name',
       title: t`Name`,
       cell: ({ name, state }) => (
-        <span className="inline-flex flex-wrap items-center gap-1 font-medium wrap-anywhere">
-          <bdi>{name}</bdi>
+        <span className="inline-flex flex-wrap items-center gap-1 font-medium">
+          {/* With `wrap-anywhere`, the table would squeeze this column until each word breaks. */}
+          <bdi className="max-w-44 wrap-break-word md:max-w-xs">{name}</bdi>
           {state === 'active' ? null : (
             <Badge tone="warn">{state === 'expired' ? t`expired` : t`creator disabled`}</Badge>
           )}
@@ -67,7 +68,7 @@ function TokenTable({ tokens, onRevoke }: { tokens: readonly ApiToken[]; onRevok
       ),
     },
     { key: 'scopes', title: t`Scopes`, cell: ({ scopes }) => scopes.map(scopeText).join(' · ') },
-    { key: 'creator', title: t`Created by`, cell: (token) => <bdi>{token.created_by}</bdi> },
+    { key: 'creator', title: t`Created by`, onlyWide: true, cell: (token) => <bdi>{token.created_by}</bdi> },
     { key: 'expires', title: t`Expires`, cell: (token) => dateText(token.expires_at) },
     {
       key: 'actions',
