@@ -64,9 +64,12 @@ test('by hand: the PostgreSQL of POSTGRES_CONTROL, and the panel of docs/install
   });
   const owner = `env -C / runuser -u "$(stat -c %U '/my data')" --`;
   expect(byHand('pg_ctl:/my data', 5433)).toMatchObject({
-    psql: `${owner} psql -p 5433 -d postgres`,
+    psql: `${owner} psql -h "$(sed -n 5p '/my data'/postmaster.pid)" -p 5433 -d postgres`,
     restart_postgres: `env -i PATH="$PATH" ${owner} "/usr/lib/postgresql/$(cat '/my data'/PG_VERSION)/bin/pg_ctl" -D '/my data' -m fast -l '/my data'/startup.log restart`,
   });
+  expect(hostCommands({ installed_by: 'hand', postgres_control: null, postgres_port: 5432 }, '/srv/pg').psql).toBe(
+    'env -C / runuser -u postgres -- psql -h "$(sed -n 5p /srv/pg/postmaster.pid)" -p 5432',
+  );
   const manual = textOf('docs/install.md');
   expect(manual).toContain('/etc/systemd/system/proxpanel.service');
   expect(manual).toContain('/usr/local/bin/proxpanel-cluster');

@@ -78,10 +78,7 @@ test('the server takes over by itself, its indexes lie, and the page shows a rem
   expect(await findByIndexes()).toEqual([[], []]);
   await insertAgain();
 
-  const { socketDirectory, port } = pair.other.postgres;
-  // The command looks for PostgreSQL where a real server has it.
-  const place = [`PGHOST=${socketDirectory}`, `PGPORT=${String(port)}`];
-  const remedy = () => pair.other.run(['env', ...place, 'sh', '-c', noticeOf(first)?.command ?? 'false']);
+  const remedy = () => pair.other.run(['sh', '-c', noticeOf(first)?.command ?? 'false']);
   // The remedy names the text that is there twice, and does not call the indexes good.
   expect(await remedy()).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('=(a-z) is duplicated') });
   const versions = `SELECT datcollversion = '9.99' AS is_new FROM pg_database WHERE datname = 'shop'`;

@@ -52,7 +52,6 @@ export function paste(
   mkdirSync(programs, { recursive: true });
   const program = `#!/bin/sh\nexec ${commandOn(server, []).map(quoted).join(' ')} "$@"\n`;
   writeFileSync(join(programs, 'proxpanel-cluster'), program, { mode: 0o755 });
-  // The test's servers have their sockets in directories of their own.
-  const environment = { PATH: `${programs}:/usr/sbin:/usr/bin:/sbin:/bin`, PGHOST: server.postgres.socketDirectory };
+  const environment = { PATH: `${programs}:/usr/sbin:/usr/bin:/sbin:/bin` };
   return server.run(['bash', '-c', command], { environment: { ...environment, ...variables }, timeoutMs: 110_000 });
 }

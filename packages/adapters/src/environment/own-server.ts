@@ -56,7 +56,7 @@ export function describeOwnServer(environment: Environment, parts: OwnServerPart
       return installationOf(localPort, this.postgresControl);
     },
     get commands() {
-      return hostCommands(this.installation);
+      return hostCommands(this.installation, dataDirectory());
     },
     runScripts: environment.runScripts,
     allowedPostgres: environment.allowedPostgres,

@@ -12,14 +12,17 @@ const PANEL_CONTAINER = 'proxpanel-api';
 const DATABASE_CONTAINER = 'proxpanel-db';
 const REDIS_CONTAINER = 'proxpanel-redis';
 
-/** @throws InvalidPostgresControl if `postgres_control` has no known form. */
-export function hostCommands(installation: Installation): HostCommands {
+/**
+ * @param dataDirectory PostgreSQL's, if it is known. Only needed where `postgres_control` does not lead to the socket.
+ * @throws InvalidPostgresControl if `postgres_control` has no known form.
+ */
+export function hostCommands(installation: Installation, dataDirectory: string | null = null): HostCommands {
   const { installed_by: installedBy, postgres_control: text, postgres_port: port } = installation;
   const control = text === null ? null : parsePostgresControl(text);
   // The panel's container cannot control docker. There, POSTGRES_CONTROL says how the agent beside PostgreSQL does it.
   if (installedBy === 'docker') return { ...usualCommands, ...ofCompose, ...ofContainer(DATABASE_CONTAINER) };
   const ofPackage = installedBy === 'debian' ? { update: 'proxpanel-cluster update proxpanel_*.deb' } : {};
-  return { ...usualCommands, installed_by: installedBy, ...ofPackage, ...ofPostgres(control, port) };
+  return { ...usualCommands, installed_by: installedBy, ...ofPackage, ...ofPostgres(control, port, dataDirectory) };
 }
 
 /** Returns the commands for another member. undefined: it has not said how it is installed, or this version cannot read it. */
@@ -42,7 +45,11 @@ const ofCompose: Partial<HostCommands> = {
   update: 'tar -xf proxpanel-docker_*.tar.gz && (cd proxpanel && docker compose up --detach)',
 };
 
-function ofPostgres(control: PostgresControl | null, port: number): Partial<HostCommands> {
+function ofPostgres(
+  control: PostgresControl | null,
+  port: number,
+  dataDirectory: string | null,
+): Partial<HostCommands> {
   switch (control?.kind) {
     case 'docker':
       // Redis then runs in a container, too, and its name is not known.
@@ -53,8 +60,14 @@ function ofPostgres(control: PostgresControl | null, port: number): Partial<Host
       return ofDataDirectory(quoted(control.dataDirectory), port);
     case 'supervised':
     case undefined:
+      if (dataDirectory !== null) return { psql: `${usualCommands.psql} ${placeOf(quoted(dataDirectory), port)}` };
       return port === 5432 ? {} : { psql: `${usualCommands.psql} -p ${String(port)}` };
   }
+}
+
+/** The options with which psql finds the socket. A running PostgreSQL has its directory in line 5 of `postmaster.pid`. */
+function placeOf(directory: string, port: number): string {
+  return `-h "$(sed -n 5p ${directory}/postmaster.pid)" -p ${String(port)}`;
 }
 
 function ofContainer(container: string): Partial<HostCommands> {
@@ -82,7 +95,7 @@ function ofDataDirectory(directory: string, port: number): Partial<HostCommands>
   const log = `${directory}/startup.log`;
   const program = `"/usr/lib/postgresql/$(cat ${directory}/PG_VERSION)/bin/pg_ctl"`;
   return {
-    psql: `${asOwner} psql -p ${String(port)} -d postgres`,
+    psql: `${asOwner} psql ${placeOf(directory, port)} -d postgres`,
     postgres_log: `tail -n 30 ${log}`,
     // PostgreSQL keeps the shell's variables. A PGPASSWORD of root would replace the password with which it follows main.
     restart_postgres: `env -i PATH="$PATH" ${asOwner} ${program} -D ${directory} -m fast -l ${log} restart`,
