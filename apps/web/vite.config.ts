@@ -36,7 +36,11 @@ const endpointsWithoutSchemas: Plugin = {
  */
 const chunks = [
   { name: 'first', tags: ['$initial' as const], priority: 3 },
-  { name: 'panel', test: /\/src\/pages\/panel-routes\.tsx$|\/node_modules\/react-dom\//, priority: 2 },
+  {
+    name: 'panel',
+    test: /\/src\/(pages\/panel-routes\.tsx|ui\/guarded-history\.ts)$|\/node_modules\/react-dom\//,
+    priority: 2,
+  },
   { name: 'overview', test: /\/src\/pages\/cluster-(page|overview-page)\.tsx$/, priority: 1 },
 ];
 

@@ -71,6 +71,9 @@ test('the tab of a standalone server, its forms, the test of the connection and 
   await expectAccessible(page, 'test connection', '[role=dialog]');
   await page.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('link', { name: 'Back' }).click();
+  await expect(page.getByRole('dialog', { name: 'Discard what you have typed?' })).toBeVisible();
+  await expectAccessible(page, 'the question about a typed form', '[role=dialog]');
+  await page.getByRole('button', { name: 'Discard' }).click();
   await configureAsMain(page, 'Alone');
   await expectAccessible(page, 'secret', '[role=dialog]');
 });

@@ -238,3 +238,25 @@ test('an admin disables two subscribers at once, and undoes it', async ({ browse
   await page.goBack();
   await expect(page.getByRole('cell', { name: SUBSCRIBER, exact: true })).toBeVisible();
 });
+
+test('the search opens a quickly typed name, and Back asks before it drops the typed form there', async ({
+  browser,
+}) => {
+  const page = await openSignedIn(browser, 'main', '/dashboard');
+  await expect(page.getByRole('button', { name: 'Search' })).toBeVisible();
+  await page.keyboard.press('Control+K');
+  await page.keyboard.type('amina\n');
+  await expect(page.getByRole('heading', { name: SUBSCRIBER })).toBeVisible();
+  const address = page.url();
+  await page.getByRole('button', { name: 'Edit', exact: true }).click();
+  await page.getByLabel('Note').fill('kept');
+  const question = page.getByRole('dialog', { name: 'Discard what you have typed?' });
+  await page.evaluate('history.back()');
+  await question.getByRole('button', { name: 'Keep editing' }).click();
+  await expect(page).toHaveURL(address);
+  await expect(page.getByLabel('Note')).toHaveValue('kept');
+  await page.evaluate('history.back()');
+  await question.getByRole('button', { name: 'Discard' }).click();
+  await expect(page).toHaveURL(/\/dashboard$/);
+  await expect(page.getByRole('dialog')).toBeHidden();
+});
