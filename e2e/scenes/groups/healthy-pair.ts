@@ -78,11 +78,11 @@ export const healthyPair: readonly Scenario[] = [
         facts: [...healthy, runs('beirut', 'redis', true), redisHasData('beirut', false)],
       },
     ],
-    // Runs the command that the alert names.
+    // Does what the command of the alert does.
     end: async (cluster) => {
       const { verdict } = await cluster.status('beirut');
-      const [, key = '', id = ''] = /-cli SET (\S+) (\S+)$/.exec(String(verdict.params['command'])) ?? [];
-      await cluster.server('beirut').redis.command('SET', key, id);
+      const [, id = ''] = /accept-redis (\S+)$/.exec(String(verdict.params['command'])) ?? [];
+      await cluster.server('beirut').redis.command('SET', 'cluster:dataset', id);
     },
   },
   {

@@ -38,6 +38,7 @@ import { addImportCommand, runImport, type ImportFlags } from './commands/import
 import { runOldData, type OldDataOptions } from './commands/old-data.ts';
 import { findRadiusMisuse, runRadius, type RadiusOptions } from './commands/radius.ts';
 import { findSpool, runRadiusReplay } from './commands/radius-replay.ts';
+import { runAcceptRedis } from './commands/accept-redis.ts';
 import { parseInvoiceNumber, runNextInvoice } from './commands/next-invoice.ts';
 import { runRestoreNotes } from './commands/restore-notes.ts';
 import { runRestore } from './commands/restore.ts';
@@ -360,6 +361,12 @@ program
   .argument('[number]', 'raise it to this number; it can never be lowered', parseInvoiceNumber)
   .description('on main: show or raise the number of the next invoice')
   .action((number: number | undefined) => runNextInvoice(readCliEnvironment(givenEnvFile()), terminal, number));
+
+program
+  .command('accept-redis')
+  .argument('<id>', 'the id in the alert')
+  .description('on main: let the other servers copy a Redis that has lost its data; theirs is then gone')
+  .action((id: string) => runAcceptRedis(readCliEnvironment(givenEnvFile()), terminal, id));
 
 program
   .command('old-data')

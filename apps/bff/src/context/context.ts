@@ -56,7 +56,7 @@ import { loadRenderer } from '@proxpanel/adapters/render-sentence';
 import { ledgerSchema } from '@proxpanel/contracts/cluster/notification-ledger';
 import { ownReadiness } from '@proxpanel/cluster/readiness/read-readiness';
 import type { Service } from '@proxpanel/cluster/loops/service';
-import { describeOwnServer } from '@proxpanel/adapters/environment/own-server';
+import { commandsOfHost, describeOwnServer } from '@proxpanel/adapters/environment/own-server';
 import { ensureFirstAdmin } from '@proxpanel/panel/accounts/ensure-first-admin';
 import { createPanelTls } from '@proxpanel/adapters/peer/panel-tls';
 import { createPeerHttp } from '@proxpanel/adapters/peer/peer-http';
@@ -191,7 +191,14 @@ async function openAdapters(environment: Environment, log: Logger, clock: Ports[
   const connections = createConnections({ databaseUrl, panelDatabaseUrl, nodeFile, clock, log });
   const database = createDatabaseWatch({ connections, clock, log });
   const panelTls = createPanelTls({ nodeFile, clock, log });
-  const redis = createRedisAdapter({ url: environment.redisUrl, tunnel: panelTls.tunnel, nodeFile, random, log });
+  const redis = createRedisAdapter({
+    url: environment.redisUrl,
+    tunnel: panelTls.tunnel,
+    nodeFile,
+    random,
+    log,
+    commands: commandsOfHost(environment),
+  });
   const own = describeOwnServer(environment, {
     database,
     nodeFile,

@@ -79,7 +79,7 @@ export const EXEMPT_COMMANDS: ByReason<string> = {
     find-damage, prefer, schedule, auto-promote`),
   [WRITES_NO_ROW]: names(`
     status, doctor, arbiter-check, backup, restore-notes, old-data, radius, https, undelete-script, setup-list, backup-turn,
-    backup-choice`),
+    backup-choice, accept-redis`),
   'FreeRADIUS stores its records, like any others.': ['radius-replay'],
   'It makes a server that is in no cluster.': ['restore'],
 };

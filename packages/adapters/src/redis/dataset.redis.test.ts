@@ -4,6 +4,7 @@ import { inTurn } from '@proxpanel/contracts/messages/say';
 import { startRedis, type RedisServer } from '@proxpanel/testbed/redis-server';
 import { openWorkspace } from '@proxpanel/testbed/workspace';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { random } from '../host/clock.ts';
 import { createRedisAdapter } from './redis-adapter.ts';
 import { openAdapter, secondary, settled, noTunnel } from './testing/test-adapter.ts';
@@ -56,9 +57,8 @@ test("a main's Redis that restarted empty is never followed (docs/safety.md#redi
   expect(await otherRedis.command('GET', 'session')).toBe('precious');
 
   // The admin's way out, as the alert says it.
-  const [, client, key = '', id = ''] = /(\w+)-cli SET (\S+) (\S+)$/.exec(inTurn(view.alert).sentence) ?? [];
-  expect(await mainRedis.command('HELLO')).toContain(client);
-  await mainRedis.command('SET', key, id);
+  const [, id = ''] = /accept-redis (\S+)$/.exec(inTurn(view.alert).sentence) ?? [];
+  await mainRedis.command('SET', 'cluster:dataset', id);
   expect((await main.adapter.look()).alert).toBeNull();
   await other.adapter.follow(main.source);
   await settled(otherRedis, 'session', 'of the emptied');
@@ -124,6 +124,7 @@ test('a flush without a restart is no lost set of data', async () => {
     nodeFile: main.nodeFile.file,
     random,
     log: main.log,
+    commands: usualCommands,
   });
   expect((await again.look()).alert).toBeNull();
   again.close();

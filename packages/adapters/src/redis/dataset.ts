@@ -8,6 +8,7 @@
 import { uuidSchema } from '@proxpanel/contracts/primitives';
 import { withRedisDataset } from '@proxpanel/cluster/ports/shared-node-file';
 import type { LogPort, NodeFilePort, RandomPort } from '@proxpanel/cluster/ports/ports';
+import { panelCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
 import { inTurn, say, type Sentence } from '@proxpanel/contracts/messages/say';
 import type { RedisConnection } from './redis-connection.ts';
 import type { RedisInfo } from './redis-info.ts';
@@ -32,10 +33,14 @@ export interface Dataset {
   learnOnReplica(info: RedisInfo): Promise<void>;
 }
 
-export function createDataset(
-  connection: RedisConnection,
-  { nodeFile, random, log }: { nodeFile: NodeFilePort; random: RandomPort; log: LogPort },
-): Dataset {
+export interface DatasetParts {
+  readonly nodeFile: NodeFilePort;
+  readonly random: RandomPort;
+  readonly log: LogPort;
+  readonly commands: Pick<HostCommands, 'in_panel'>;
+}
+
+export function createDataset(connection: RedisConnection, { nodeFile, random, log, commands }: DatasetParts): Dataset {
   const membershipNow = () => {
     const { membership } = nodeFile.get();
     return membership?.is_active ? membership : null;
@@ -67,7 +72,7 @@ export function createDataset(
         log.info({}, 'the dataset ID key was deleted from Redis; restoring it');
         await connection.send('SET', DATASET_KEY, known);
       } else if (found !== known) {
-        return alertOf(info, known, found);
+        return alertOf(commands, known, found);
       }
       // Without a snapshot that has the key, a crash would look like lost data. An admin or a former main may have written it.
       needsSnapshot ||=
@@ -92,7 +97,7 @@ export function parseDatasetId(value: unknown): string | null {
   return parsed.success ? parsed.data : null;
 }
 
-function alertOf({ client }: RedisInfo, known: string, found: string | null): Sentence {
+function alertOf(commands: DatasetParts['commands'], known: string, found: string | null): Sentence {
   return inTurn(
     say(
       found === null
@@ -101,6 +106,7 @@ function alertOf({ client }: RedisInfo, known: string, found: string | null): Se
     ),
     // The verdict shows the command without its text. So this text says what the command does.
     say('The other servers keep theirs. A command lets them copy this one instead, and then theirs is gone.'),
-    say('Run: {command}', { command: `${client} SET ${DATASET_KEY} ${known}` }),
+    // Not `redis-cli`, which would need the password.
+    say('Run: {command}', { command: panelCommand(commands, `accept-redis ${known}`) }),
   );
 }

@@ -4,11 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
-import type { LogPort, NodeFilePort, RedisPort, RedisView, RandomPort } from '@proxpanel/cluster/ports/ports';
+import type { RedisPort, RedisView } from '@proxpanel/cluster/ports/ports';
 import type { RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say, type Phrase, type Sentence } from '@proxpanel/contracts/messages/say';
-import { createDataset } from './dataset.ts';
+import { createDataset, type DatasetParts } from './dataset.ts';
 import { createWay, followByWay } from './replica-transport.ts';
 import { stopFollowing } from './follow-source.ts';
 import { createMetricHistory } from './metric-history.ts';
@@ -18,12 +18,9 @@ import { downView, readInfo, viewOf, type RedisInfo } from './redis-info.ts';
 import { ensureUsers, type ReplicationUsers } from './replication-user.ts';
 import pLimit from 'p-limit';
 
-export interface RedisAdapterParts {
+export interface RedisAdapterParts extends DatasetParts {
   readonly url: string;
   readonly tunnel: RedisTunnel;
-  readonly nodeFile: NodeFilePort;
-  readonly random: RandomPort;
-  readonly log: LogPort;
 }
 
 /**

@@ -6,8 +6,6 @@ import type { RedisConnection } from './redis-connection.ts';
 export interface RedisInfo {
   /** A random id. Redis creates a new one at each start. */
   readonly runId: string;
-  /** The command-line client that comes with this server. */
-  readonly client: 'redis-cli' | 'valkey-cli';
   /** Such as "Redis 7.0.15". */
   readonly software: string;
   readonly source: { readonly host: string; readonly port: number } | null;
@@ -27,7 +25,6 @@ export async function readInfo(connection: RedisConnection): Promise<RedisInfo> 
   const valkey = fields.get('valkey_version');
   return {
     runId: fields.get('run_id') ?? '',
-    client: valkey === undefined ? 'redis-cli' : 'valkey-cli',
     software: valkey === undefined ? `Redis ${fields.get('redis_version') ?? 'unknown'}` : `Valkey ${valkey}`,
     source: follows ? { host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) } : null,
     linkUp: follows ? fields.get('master_link_status') === 'up' : null,

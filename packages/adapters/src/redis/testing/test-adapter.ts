@@ -4,6 +4,7 @@ import { waitFor } from '@proxpanel/testbed/wait-for';
 import { membershipOf, recordingLog, temporaryNodeFile } from '@proxpanel/cluster/testing/node-file';
 import type { RedisTunnel } from '@proxpanel/cluster/ports/shared/panel-tls';
 import type { Membership } from '@proxpanel/cluster/ports/node-file';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
 import { random } from '../../host/clock.ts';
 import { createRedisAdapter } from '../redis-adapter.ts';
 
@@ -21,7 +22,14 @@ export async function openAdapter(redis: RedisServer, changes: Partial<Membershi
   const membership = changes === null ? null : membershipOf({ redis_replication: login, ...changes });
   const nodeFile = await temporaryNodeFile(membership);
   const log = recordingLog();
-  const adapter = createRedisAdapter({ url: redis.url(), tunnel, nodeFile: nodeFile.file, random, log });
+  const adapter = createRedisAdapter({
+    url: redis.url(),
+    tunnel,
+    nodeFile: nodeFile.file,
+    random,
+    log,
+    commands: usualCommands,
+  });
   return {
     adapter,
     nodeFile,
