@@ -138,8 +138,9 @@ async function expectAddress(address: string): Promise<void> {
   });
 }
 
-test('Enter opens the subscriber who is the first result', async () => {
-  const user = await openSearch(() => named('sara', 7));
+test('Enter opens the first result, which is the subscriber with the typed name', async () => {
+  const found = ['asara', 'sara', 'sara2'].map((username, index) => subscriber({ id: 6 + index, username }));
+  const user = await openSearch(() => HttpResponse.json(subscriberPage(found)));
   await user.keyboard('sara');
   await screen.findByRole('option', { name: 'sara' });
   await user.keyboard('{Enter}');

@@ -4,6 +4,7 @@ import { panelCommand } from '@proxpanel/contracts/messages/host-commands';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { invoiceIdOf } from '@proxpanel/contracts/panel/invoice-search';
 import { invoiceNumberOf } from '@proxpanel/contracts/panel/records';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
@@ -24,6 +25,7 @@ import { pageKeys } from './shortcut-of.ts';
 /** With fewer letters, too many subscribers would match. */
 const FEWEST_LETTERS = 2;
 const SHOWN_SUBSCRIBERS = 6;
+const RANKED_SUBSCRIBERS = 50;
 
 /** These only open a dialog. The person still has to confirm there. */
 const actions = () => [
@@ -110,7 +112,7 @@ function useSubscriberSearch() {
   const [search, setSearch] = useState('');
   const [typed, setTyped, commit] = useDebouncedText(search, setSearch);
   const query = useApiQuery('listSubscribers', {
-    query: { search: search.trim(), with_note: 'true', limit: SHOWN_SUBSCRIBERS },
+    query: { search: search.trim(), with_note: 'true', sort: 'username', limit: RANKED_SUBSCRIBERS },
     enabled: search.trim().length >= FEWEST_LETTERS,
   });
   const stateOf = (): SearchState => {
@@ -125,7 +127,19 @@ function useSubscriberSearch() {
     commit();
     if (state === 'failed') void query.refetch();
   };
-  return { typed, setTyped, state, searchNow, found: state === 'done' ? (query.data?.subscribers ?? []) : [] };
+  const found = state === 'done' ? bestOf(query.data?.subscribers ?? [], search) : [];
+  return { typed, setTyped, state, searchNow, found };
+}
+
+/** Enter opens the first one. So the typed name itself comes first, then the names that begin with it. */
+function bestOf(subscribers: readonly Subscriber[], search: string): Subscriber[] {
+  const wanted = search.trim().toLowerCase();
+  const rankOf = ({ username }: Subscriber): number => {
+    const name = username.toLowerCase();
+    if (name === wanted) return 0;
+    return name.startsWith(wanted) ? 1 : 2;
+  };
+  return subscribers.toSorted((one, other) => rankOf(one) - rankOf(other)).slice(0, SHOWN_SUBSCRIBERS);
 }
 
 type Open = (name: string, address: string, hint?: string) => PaletteItem;
