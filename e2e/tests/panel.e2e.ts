@@ -260,3 +260,24 @@ test('the search opens a quickly typed name, and Back asks before it drops the t
   await expect(page).toHaveURL(/\/dashboard$/);
   await expect(page.getByRole('dialog')).toBeHidden();
 });
+
+test('on a phone, a token’s name stays whole, and the name of the server is centred in its chip', async ({
+  browser,
+}) => {
+  const main = testbed().server('main');
+  const api = await main.panel().signIn();
+  const token = { name: 'Bookkeeping', scopes: ['metrics'], own_password: main.adminPassword };
+  await api.expectOk(api.post('/api/cluster/tokens', token));
+  // For a finger, the chip is higher than its text.
+  const phone = await browser.newContext({ baseURL: main.url, viewport: { width: 360, height: 740 }, hasTouch: true });
+  const page = await phone.newPage();
+  await page.goto('/settings/tokens');
+  await sendSignIn(page, 'admin', main.adminPassword);
+  const boxOf = async (part: Locator) => (await part.boundingBox()) ?? { y: NaN, height: NaN };
+  const LINE_PX = 24;
+  expect((await boxOf(page.getByText(token.name).first())).height).toBeLessThanOrEqual(LINE_PX);
+  await expect(page.getByRole('button', { name: `Remove ${token.name}` })).toBeInViewport({ ratio: 1 });
+  const chip = page.getByRole('banner').locator('a[href="/settings/cluster"]');
+  const [outer, inner] = [await boxOf(chip), await boxOf(chip.locator('bdi'))];
+  expect(Math.abs(outer.y + outer.height / 2 - (inner.y + inner.height / 2))).toBeLessThanOrEqual(1);
+});

@@ -54,22 +54,10 @@ function TokenTable({ tokens, onRevoke }: { tokens: readonly ApiToken[]; onRevok
   if (tokens.length === 0)
     return <p className="text-muted">{t`No tokens yet. Programs use them instead of a password.`}</p>;
   const columns: Column<ApiToken>[] = [
-    {
-      key: 'name',
-      title: t`Name`,
-      cell: ({ name, state }) => (
-        <span className="inline-flex flex-wrap items-center gap-1 font-medium">
-          {/* With `wrap-anywhere`, the table would squeeze this column until each word breaks. */}
-          <bdi className="max-w-44 wrap-break-word md:max-w-xs">{name}</bdi>
-          {state === 'active' ? null : (
-            <Badge tone="warn">{state === 'expired' ? t`expired` : t`creator disabled`}</Badge>
-          )}
-        </span>
-      ),
-    },
-    { key: 'scopes', title: t`Scopes`, cell: ({ scopes }) => scopes.map(scopeText).join(' · ') },
+    { key: 'name', title: t`Name`, cell: (token) => <TokenName token={token} /> },
+    { key: 'scopes', title: t`Scopes`, onlyWide: true, cell: scopesText },
     { key: 'creator', title: t`Created by`, onlyWide: true, cell: (token) => <bdi>{token.created_by}</bdi> },
-    { key: 'expires', title: t`Expires`, cell: (token) => dateText(token.expires_at) },
+    { key: 'expires', title: t`Expires`, onlyWide: true, cell: (token) => dateText(token.expires_at) },
     {
       key: 'actions',
       title: t`Actions`,
@@ -89,6 +77,32 @@ function TokenTable({ tokens, onRevoke }: { tokens: readonly ApiToken[]; onRevok
     },
   ];
   return <Table label={t`Programs with access`} columns={columns} rows={tokens} rowKey={({ id }) => id} />;
+}
+
+const scopesText = ({ scopes }: ApiToken): string => scopes.map(scopeText).join(' · ');
+
+/** On a phone, the other columns stand below the name. Beside it, they would squeeze it until its words break. */
+function TokenName({ token }: { token: ApiToken }) {
+  const { name, state } = token;
+  return (
+    <div className="wrap-anywhere md:min-w-40">
+      <p className="flex flex-wrap items-center gap-1 font-medium">
+        <bdi>{name}</bdi>
+        {state === 'active' ? null : (
+          <Badge tone="warn">{state === 'expired' ? t`expired` : t`creator disabled`}</Badge>
+        )}
+      </p>
+      <div className="text-sm text-muted md:hidden">
+        <p>{scopesText(token)}</p>
+        <p>
+          {t`Created by`}: <bdi>{token.created_by}</bdi>
+        </p>
+        <p>
+          {t`Expires`}: {dateText(token.expires_at)}
+        </p>
+      </div>
+    </div>
+  );
 }
 
 function RevokeDialog({ token, onClose }: { token: ApiToken; onClose: () => void }) {
