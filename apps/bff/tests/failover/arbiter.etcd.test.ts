@@ -13,6 +13,7 @@ import type { TestServer } from '@proxpanel/testbed/server';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { killQuietly } from '@proxpanel/testbed/kill-quietly';
 import { makePair, arbiterOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { cli } from '../support/command-line.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -21,7 +22,7 @@ import {
   subscribersOf,
   waitForStatus,
 } from '../support/panel-status.ts';
-import { askToPromote, promote, writableServers } from '../support/promotions.ts';
+import { askToPromote, writableServers } from '../support/promotions.ts';
 
 let pair: Pair;
 let arbiter: EtcdServer;
@@ -143,8 +144,10 @@ test('safety.md#arbiter-away: an emergency promotion needs its own override', as
       failover?.blockers.every(({ code }) => code !== 'promise_runs' && code !== 'just_started') === true,
   );
   expectRefusal(await askToPromote(onePanel, body), 'BLOCKED', /arbiter/i);
-  const operation = await promote(onePanel, { without_arbiter: true });
-  expect(operation.state, JSON.stringify(operation)).toBe('completed');
+  // The command that the page offers, with the answers to its two questions.
+  const words = ['promote', '--emergency', '--without-arbiter', '--yes', '--confirm', body.confirm ?? ''];
+  const { exitCode, stdout, stderr } = await cli(one, ...words);
+  expect(exitCode, stdout + stderr).toBe(0);
   await addSubscriber(onePanel, 'by-override');
   await arbiter.start();
   await waitForStatus(

@@ -1,7 +1,7 @@
 /**
  * Tests one join with all that can go wrong: odd names, a killed script, a second run and a wrong secret (docs/joining.md).
  */
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { configuredRole } from '@proxpanel/cluster/state/membership';
@@ -15,6 +15,7 @@ import type { PanelClient, PanelReply } from '@proxpanel/testbed/panel-client';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { createTestbed, type Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
+import { paste } from '../support/command-line.ts';
 import {
   addSubscriber,
   expectRefusal,
@@ -113,6 +114,17 @@ test('two joins at once from one server end with one node and one slot', async (
   script = again.script_path;
   expect(await slotsOf(main)).toEqual([again.slot_name]);
   expect((await readStatus(mainPanel)).nodes.map(({ display_name }) => display_name)).toEqual([mainName, otherName]);
+  expect(await subscribersOf(other)).toEqual(['on-other']);
+});
+
+test('the commands of the page download the script and try it', async () => {
+  const { join: shown } = await readStatus(otherPanel);
+  if (shown === null) throw new Error('The page shows no join.');
+  const download = `cd ${other.directory} && ${shown.download_command}`;
+  expect(await paste(other, download, { TOKEN: otherPanel.token ?? '' })).toMatchObject({ exitCode: 0 });
+  expect(readFileSync(join(other.directory, 'setup_replica.sh'), 'utf8')).toBe(readFileSync(script, 'utf8'));
+  const { exitCode, stdout, stderr } = await paste(other, `${shown.script_command} --dry-run`);
+  expect(exitCode, stdout + stderr).toBe(0);
   expect(await subscribersOf(other)).toEqual(['on-other']);
 });
 

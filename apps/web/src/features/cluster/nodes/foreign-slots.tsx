@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { dropSlotCommand, sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import { dropSlotCommand } from '@proxpanel/contracts/messages/host-commands';
+import { createSlotCommand } from '@proxpanel/contracts/messages/page-commands';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ForeignSlot } from '@proxpanel/contracts/cluster/own-replication';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -49,9 +50,7 @@ function SlotRow({ slot, node, status }: ForeignSlotsProps & { slot: ForeignSlot
       {lacksIt ? (
         <>
           <p className="text-sm text-muted">{t`If its program shall read from main, run this on ${{ name: main.display_name }}. Then give the program that address.`}</p>
-          <CommandLine
-            command={sqlCommand(main.commands ?? usual, `SELECT pg_create_physical_replication_slot('${name}', true)`)}
-          />
+          <CommandLine command={createSlotCommand(main.commands ?? usual, name)} />
         </>
       ) : null}
       {active ? null : (

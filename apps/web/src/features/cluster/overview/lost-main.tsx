@@ -1,5 +1,5 @@
 /** Shown while main is lost. Lists what only a person can check, and says why this server takes over or does not. */
-import { quoted } from '@proxpanel/contracts/messages/host-commands';
+import { healthCommand } from '@proxpanel/contracts/messages/page-commands';
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import type { Verdict } from '@proxpanel/contracts/health/verdict';
@@ -43,7 +43,7 @@ function BeforeYou({ status, verdict }: LostMainProps) {
         </Line>
         <Line sign={<CircleHelp className="text-muted" />}>
           <p className="mb-1.5">{t`Does it answer from another network?`}</p>
-          <CommandLine command={`curl -k -m 3 ${quoted(`${main.api_url}/health`)}`} />
+          <CommandLine command={healthCommand(main.api_url)} />
         </Line>
         {/* With the act `pause`, the headline has already given this advice. */}
         {verdict.act?.code === 'pause' ? null : (

@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { quoted, sqlCommand } from '@proxpanel/contracts/messages/host-commands';
+import { quoted } from '@proxpanel/contracts/messages/host-commands';
+import { isReadyCommand, listSlotsCommand, lookUpCommand } from '@proxpanel/contracts/messages/page-commands';
 import type { StatusNode } from '@proxpanel/contracts/cluster/nodes';
 import type { ReceiverError } from '@proxpanel/contracts/cluster/own-replication';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
@@ -44,14 +45,14 @@ interface Cause {
 function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Cause[] {
   const { display_name: where } = node;
   // A server that does not say how it is installed is most probably installed like this one.
-  const { in_postgres: inPostgres, postgres_log: log } = node.commands ?? status.server.commands;
+  const commands = node.commands ?? status.server.commands;
   const causes: Cause[] = [
     {
       fits: ['lookup'],
       title: t`The name of the main server is not resolved`,
       where,
       remedy: t`If this prints no address, repair DNS, or add the name to /etc/hosts.`,
-      command: `${inPostgres}getent hosts ${quoted(main.address)}`,
+      command: lookUpCommand(commands, main.address),
     },
     {
       fits: ['handshake'],
@@ -73,24 +74,21 @@ function causesOf(node: StatusNode, main: StatusNode, status: ClusterStatus): Ca
       title: t`The connection is blocked`,
       where,
       remedy: t`If nothing answers, open the port in the firewall of the main server.`,
-      command: `${inPostgres}pg_isready -h ${quoted(main.address)} -p ${String(main.postgres_port)}`,
+      command: isReadyCommand(commands, main.address, main.postgres_port),
     },
     {
       fits: ['login', 'unknown'],
       title: t`The main server refuses the login`,
       where,
       remedy: t`Its log then says “no pg_hba.conf entry” or “password authentication failed”.`,
-      command: log,
+      command: commands.postgres_log,
     },
     {
       fits: ['slot', 'unknown'],
       title: t`The replication slot is missing, or its WAL is gone`,
       where: main.display_name,
       remedy: t`If the slot is not in the list, the panel makes it again in a moment. If its WAL is gone, press Rejoin on the secondary.`,
-      command: sqlCommand(
-        main.commands ?? status.server.commands,
-        'SELECT slot_name, active, wal_status FROM pg_replication_slots',
-      ),
+      command: listSlotsCommand(main.commands ?? status.server.commands),
     },
     {
       fits: ['unknown'],

@@ -1,4 +1,4 @@
-import { quoted } from '@proxpanel/contracts/messages/host-commands';
+import { healthCommand } from '@proxpanel/contracts/messages/page-commands';
 import { t } from '@lingui/core/macro';
 import type { ClusterStatus } from '@proxpanel/contracts/health/status';
 import { CommandLine } from '../../../ui/copy.tsx';
@@ -49,7 +49,7 @@ function HowToCheck({ status: { nodes } }: { status: ClusterStatus }) {
       <li>
         {t`Ask it from another network:`}
         <div className="mt-1.5">
-          <CommandLine command={`curl -k -m 3 ${quoted(`${main.api_url}/health`)}`} />
+          <CommandLine command={healthCommand(main.api_url)} />
         </div>
       </li>
     </ul>

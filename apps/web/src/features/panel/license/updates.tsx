@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { panelCommand, type HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import type { HostCommands } from '@proxpanel/contracts/messages/host-commands';
+import { holdForUpdateCommand } from '@proxpanel/contracts/messages/page-commands';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
@@ -70,7 +71,7 @@ function WithoutIndex({ commands, isAlone }: { commands: HostCommands; isAlone: 
       {commands.installed_by === 'debian' ? null : (
         <>
           <p>{t`First run this on the main server, so that no other server takes over meanwhile:`}</p>
-          <CommandLine command={panelCommand(commands, 'hold --for 15m --reason update')} />
+          <CommandLine command={holdForUpdateCommand(commands)} />
         </>
       )}
       <p>{words[commands.installed_by]}</p>

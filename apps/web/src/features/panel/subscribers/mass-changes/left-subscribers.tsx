@@ -1,5 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { panelCommand, quoted, usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import { usualCommands } from '@proxpanel/contracts/messages/host-commands';
+import { previewUndoCommand } from '@proxpanel/contracts/messages/page-commands';
 import { MAX_LISTED_LEFT, type LeftRow, type UndoReply } from '@proxpanel/contracts/panel/undo';
 import { Link } from 'react-router';
 import { useClusterStatus } from '../../../../api/cluster-status.ts';
@@ -66,12 +67,10 @@ export function LeftSubscribers({ changeId, addsRenewals, reply: { left } }: Lef
 
 function WholeList({ changeId, addsRenewals }: Omit<LeftSubscribersProps, 'reply'>) {
   const commands = useClusterStatus().data?.server.commands ?? usualCommands;
-  // eslint-disable-next-line lingui/no-unlocalized-strings -- a command
-  const words = `undo ${quoted(changeId)} --dry-run${addsRenewals ? '' : ' --no-renewals'}`;
   return (
     <>
       <p className="text-sm text-muted">{t`Only the first ${{ count: countText(MAX_LISTED_LEFT) }} are listed. This command on the main server lists all:`}</p>
-      <CommandLine command={panelCommand(commands, words)} />
+      <CommandLine command={previewUndoCommand(commands, changeId, addsRenewals)} />
     </>
   );
 }

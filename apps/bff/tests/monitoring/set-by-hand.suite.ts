@@ -1,16 +1,15 @@
 /** Tests what an admin or another program has changed in PostgreSQL, and what the page would otherwise hide. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
-import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
+import { beforeAll, expect, test } from 'vitest';
+import { panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { cli, paste } from '../support/command-line.ts';
 import { readStatus, waitForStatus } from '../support/panel-status.ts';
+import { sharedPair } from '../support/shared-pair.ts';
 
 let pair: Pair;
 
 beforeAll(async () => {
-  pair = await makePair({ timers: 'long' });
-}, 240_000);
-
-afterAll(() => pair.testbed.dispose());
+  pair = await sharedPair();
+});
 
 test('the log of main has the line for pg_hba.conf at the set-up, and the real lines at the join', () => {
   const log = pair.one.bff.readLog();
