@@ -5,7 +5,7 @@ import { inputResolver } from '../../../api/input-faults.ts';
 import { useForm } from 'react-hook-form';
 import { Link } from 'react-router';
 import { z } from 'zod';
-import { ApiError } from '../../../api/errors.ts';
+import { ApiError, wholeTextOf } from '../../../api/errors.ts';
 import { shownFault } from '../../../api/faults.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { CLUSTER_TAB } from '../../../stores/cluster-address.ts';
@@ -13,6 +13,7 @@ import { useClusterPage } from '../../../stores/cluster-page.ts';
 import { buttonClass, ReasonedButton } from '../../../ui/button.tsx';
 import { TextField } from '../../../ui/field.tsx';
 import { FormFault } from '../../../ui/form-fault.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { unlessEmpty } from '../../../api/typed-fields.ts';
 import { StepFoot, StepNotes } from '../../../ui/wizard.tsx';
 
@@ -42,9 +43,8 @@ export function NameStep({ address, reasons }: NameStepProps) {
       { body },
       {
         onError: (error) => {
-          if (!(error instanceof ApiError)) return;
-          if (error.field === 'address' || error.field === 'display_name')
-            setError(error.field, { message: error.message });
+          const field = fieldOf(error);
+          if (field !== null) setError(field, { message: wholeTextOf(error) });
         },
       },
     );
@@ -66,7 +66,7 @@ export function NameStep({ address, reasons }: NameStepProps) {
           {...register('address')}
         />
       </div>
-      <FormFault fault={shownFault(setup.error)} />
+      <FormFault fault={fieldOf(setup.error) === null ? shownFault(setup.error) : null} />
       <Changes />
       <StepNotes
         happens={t`This server keeps its data and goes on as before. Nobody is interrupted.`}
@@ -84,8 +84,15 @@ export function NameStep({ address, reasons }: NameStepProps) {
           {t`Configure`}
         </ReasonedButton>
       </StepFoot>
+      {formState.isDirty && !setup.isSuccess ? <Unsaved /> : null}
     </form>
   );
+}
+
+/** A field's refusal stands only beside that field, where it goes away when the person corrects it. */
+function fieldOf(error: Error | null): 'address' | 'display_name' | null {
+  const field = error instanceof ApiError ? error.field : null;
+  return field === 'address' || field === 'display_name' ? field : null;
 }
 
 /** Lists what the server changes in PostgreSQL (docs/joining.md#postgresql-on-main). */

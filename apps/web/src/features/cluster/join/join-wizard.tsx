@@ -2,6 +2,7 @@ import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { useConnectionTest } from '../../../api/connection-test.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { Wizard } from '../../../ui/wizard.tsx';
 import { AddressForm, type JoinInput } from './address-form.tsx';
 import { ConfirmStep } from './confirm-step.tsx';
@@ -28,6 +29,8 @@ export function JoinWizard({ ownSubscriberCount, reasons }: JoinWizardProps) {
   const join = useApiAction('setupSecondary');
   const startTest = (input: JoinInput): void => {
     const { main_address, cluster_secret } = input;
+    // A refusal was about the earlier input.
+    join.reset();
     setTyped(input);
     setIsTesting(true);
     test.run({ main_address, cluster_secret });
@@ -69,6 +72,7 @@ export function JoinWizard({ ownSubscriberCount, reasons }: JoinWizardProps) {
           }}
         />
       ) : null}
+      {typed === null || join.isSuccess ? null : <Unsaved />}
     </Wizard>
   );
 }

@@ -10,6 +10,7 @@ import { CopyButton } from '../../../ui/copy.tsx';
 import { Dialog } from '../../../ui/dialog.tsx';
 import { CheckField, SecretField, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
+import { Unsaved } from '../../../ui/unsaved.tsx';
 import { scopeText } from '../../scope-text.ts';
 
 const tokenSchema = createTokenBodySchema.extend({
@@ -92,6 +93,7 @@ function NewToken({ token, onClose }: { token: string; onClose: () => void }) {
         readOnly
         beside={<CopyButton text={token} what={t`API token`} />}
       />
+      <Unsaved isSecret />
     </Dialog>
   );
 }
