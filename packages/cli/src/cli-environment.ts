@@ -96,12 +96,16 @@ export function switchToOwnerOf(stateDir: string): void {
 
 /** If this process is root: does the work with the rights of another account. After that, the process is root again. */
 export async function asAccount<Result>(
-  { uid, gid }: { readonly uid: number; readonly gid: number },
+  {
+    uid,
+    gid,
+    groups: further = [],
+  }: { readonly uid: number; readonly gid: number; readonly groups?: readonly number[] },
   work: () => Promise<Result>,
 ): Promise<Result> {
   if (process.getuid?.() !== 0) return work();
   const groups = process.getgroups?.() ?? [];
-  process.setgroups?.([gid]);
+  process.setgroups?.([gid, ...further]);
   process.setegid?.(gid);
   process.seteuid?.(uid);
   try {

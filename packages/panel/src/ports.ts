@@ -112,7 +112,14 @@ export interface SubscriberStore {
   remove(target: RowTarget, actor: string): Promise<void>;
   usage(id: number, owner: Owner): Promise<ReplyOf<'subscriberUsage'>>;
   signInFacts(id: number, owner: Owner): Promise<SignInFacts>;
+  heldName(id: number, owner: Owner): Promise<HeldName>;
   count(): Promise<number>;
+}
+
+export interface HeldName {
+  readonly username: string;
+  /** Since then, the name has been this subscriber's without a break. */
+  readonly since: string;
 }
 
 export interface SignInFacts extends Omit<SignInOutlook, 'refusals'> {

@@ -19,6 +19,7 @@ export const EXEMPT_ENDPOINTS: ByReason<EndpointName> = {
     'preflight',
     'scriptCredential',
     'listRevocations',
+    'searchRejectLog',
   ],
   [OF_THE_CLUSTER]: [
     ...(['promote', 'claimMain', 'demote', 'endDemotion', 'acknowledgeFailover', 'confirmMainOff'] as const),

@@ -87,5 +87,10 @@ export async function isSpoolEmpty(radius: RadiusServer): Promise<boolean> {
 export async function loggedRejects({ spoolDirectory }: RadiusServer): Promise<string[]> {
   const path = join(spoolDirectory, 'rejects.log');
   const lines = existsSync(path) ? (await readFile(path, 'utf8')).split('\n').slice(0, -1) : [];
-  return lines.map((line) => line.replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /, '').trimEnd());
+  return lines.map((line) =>
+    line
+      .replace(/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /, '')
+      .replace(/ +at [\d.]+$/, '')
+      .trimEnd(),
+  );
 }

@@ -31,6 +31,14 @@ export async function homeOf({ uid }: Account): Promise<string> {
   return (await readAccounts()).find((fields) => fields[2] === String(uid))?.[5] ?? '/';
 }
 
+/** Returns the primary group of a local account; null if it is another account's too, as `nogroup` is. Faults: HOST_FAULT. */
+export async function findOwnGroup(uid: number): Promise<number | null> {
+  const accounts = await readAccounts();
+  const gid = accounts.find((fields) => fields[2] === String(uid))?.[3];
+  const isShared = accounts.some((fields) => fields[3] === gid && fields[2] !== String(uid));
+  return gid === undefined || isShared ? null : Number(gid);
+}
+
 async function readAccounts(): Promise<string[][]> {
   const entries = await attempt('/etc/passwd', 'read', () => readFile('/etc/passwd', 'utf8'));
   return entries.split('\n').map((line) => line.split(':'));

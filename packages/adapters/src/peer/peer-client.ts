@@ -39,7 +39,12 @@ const UNSIGNED_SENTENCES = {
 } as const;
 
 /** These carry subscribers' rows. No failover waits for them. */
-const PERSONAL_CALLS: ReadonlySet<PeerEndpointName> = new Set(['takeLostRows', 'takeComparedRows', 'mergeLostRows']);
+const PERSONAL_CALLS: ReadonlySet<PeerEndpointName> = new Set([
+  'takeLostRows',
+  'takeComparedRows',
+  'mergeLostRows',
+  'searchRejectLog',
+]);
 
 interface Call {
   readonly name: PeerEndpointName;

@@ -18,6 +18,8 @@ export interface RadiusSettings {
   readonly hasIpv6: boolean;
   /** The account that FreeRADIUS changes to when root starts it; null: FreeRADIUS keeps the account that started it. */
   readonly account: string | null;
+  /** The spool's directory gives new files the panel's group, which may then read the reject log. */
+  readonly isRejectLogShared: boolean;
   readonly login: Login;
   readonly databaseName: string;
   /** This server's own database. */
@@ -63,3 +65,6 @@ export const SPOOLS: readonly Spool[] = SPOOL_DIRECTORIES.flatMap((directory, in
 
 /** The directory beside the spools for records that the database refuses for their data. Each file is one record. */
 export const SET_ASIDE_DIRECTORY = 'set-aside';
+
+/** The files of the reject log in `spoolDirectory`, the newer one first. */
+export const REJECT_LOGS = ['rejects.log', 'rejects.1.log'] as const;

@@ -13,6 +13,7 @@ const settings: RadiusSettings = {
   accountingPort: 1813,
   hasIpv6: true,
   account: 'freerad',
+  isRejectLogShared: true,
   login: radiusLogin(encryptionKey),
   databaseName: 'proxpanel',
   local: { host: '127.0.0.1', port: 5432 },

@@ -91,6 +91,7 @@ function fill(template: string, settings: RadiusSettings): string {
     directory: settings.directory,
     spool_directory: settings.spoolDirectory,
     set_aside_directory: `${settings.spoolDirectory}/${SET_ASIDE_DIRECTORY}`,
+    reject_log_mode: settings.isRejectLogShared ? '0640' : '0600',
     plain_ascii: PLAIN_ASCII,
     utf8: UTF8,
     account: settings.account,

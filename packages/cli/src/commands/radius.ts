@@ -20,6 +20,7 @@ import { ACCOUNT_NAME, generateFiles, openSpool } from '../radius-setup/generate
 import { membersKey, standingOf } from '../radius-setup/membership.ts';
 import { reconcileRadius } from '../radius-setup/reconcile.ts';
 import { readPanelsNodeFile, readState, saveRecord } from '../radius-setup/record.ts';
+import { findLogReader, shareRejectLog } from '../radius-setup/share-reject-log.ts';
 
 const ACTIONS = ['refresh', 'members', 'on', 'off'] as const;
 
@@ -70,9 +71,11 @@ async function writeAll(
 ): Promise<void> {
   const { directory: path, spoolDirectory } = layout;
   const { nodeFile, record } = await readState(environment.stateDir);
-  const generated = generateFiles(environment, nodeFile, layout, owner);
+  const logReader = await findLogReader(environment.stateDir, owner);
+  const generated = generateFiles(environment, nodeFile, layout, owner, logReader);
   await openConfigurationDirectory(path, owner);
   await openSpool(spoolDirectory, owner);
+  await shareRejectLog(spoolDirectory, owner, logReader);
   await withDirectoryLock(path, async () => {
     const { files, conflicts } = await mergeEdits(path, generated);
     const written = await writeConfiguration(path, files, owner);

@@ -20,7 +20,7 @@ import { openConfigurationDirectory, type Account } from '@proxpanel/adapters/ho
 import { peersOf } from './membership.ts';
 
 export const ACCOUNT_NAME = 'freerad';
-/** The panel watches the sizes and times of the files. Only FreeRADIUS can read them. */
+/** The panel watches the sizes and times of the files. Only FreeRADIUS can read the records. */
 const SPOOL_MODE = 0o755;
 
 /** @throws Fault NOT_AVAILABLE without PANEL_ENCRYPTION_KEY; INVALID_REQUEST for a path or an address. */
@@ -29,6 +29,7 @@ export function generateFiles(
   nodeFile: NodeFile,
   layout: RadiusLayout,
   owner: Account | null,
+  logReader: number | null,
 ): ConfigurationFile[] {
   const { panelEncryptionKey: encryptionKey, databaseUrl } = environment;
   if (encryptionKey === null) {
@@ -42,6 +43,7 @@ export function generateFiles(
     ...layout,
     hasIpv6: Object.values(networkInterfaces()).some((each) => each?.some(({ family }) => family === 'IPv6')),
     account: owner === null ? null : ACCOUNT_NAME,
+    isRejectLogShared: logReader !== null,
     login: radiusLogin(encryptionKey),
     databaseName: databaseNameOf(databaseUrl),
     local,

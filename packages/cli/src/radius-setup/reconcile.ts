@@ -11,6 +11,7 @@ import { readPresentLayout, writeServiceFile, type ConfigurationDirectory } from
 import { generateFiles, openSpool } from './generate.ts';
 import { followStanding, membersKey, standingOf } from './membership.ts';
 import { readState, saveRecord } from './record.ts';
+import { findLogReader, shareRejectLog } from './share-reject-log.ts';
 import { asOwner, updateConfiguration } from './update-configuration.ts';
 
 export interface Reconciliation {
@@ -41,11 +42,12 @@ export async function reconcileRadius(job: Reconciliation): Promise<void> {
 
   // First: without the other members, the spool would drain into a database that is no longer the cluster's.
   if (wasOn && !isOn) await service.turn?.(false);
-  const generated = generateFiles(environment, nodeFile, layout, owner);
+  const logReader = await findLogReader(environment.stateDir, owner);
+  const generated = generateFiles(environment, nodeFile, layout, owner, logReader);
   await asOwner(directory, () => writeServiceFile(directory, generated));
   const updates = action === 'refresh' || action === 'on';
   const problem = updates
-    ? await update(job, service, generated, layout.spoolDirectory).catch(messageOf)
+    ? await update(job, service, generated, layout.spoolDirectory, logReader).catch(messageOf)
     : (record?.problem ?? null);
   let startedMs = record?.started_ms;
   try {
@@ -96,9 +98,13 @@ async function update(
   service: RadiusService,
   generated: readonly ConfigurationFile[],
   spool: string,
+  logReader: number | null,
 ): Promise<string | null> {
   await asOwner(directory, () => openSpool(spool, directory.owner));
-  const outcome = await updateConfiguration(directory, generated, service, force);
+  // After the restart, because a FreeRADIUS with an earlier configuration closes the log again with each line.
+  const outcome = await updateConfiguration(directory, generated, service, force).finally(() =>
+    shareRejectLog(spool, directory.owner, logReader),
+  );
   const refresh = panelCommand(commandsOfHost(environment), 'radius --refresh');
   switch (outcome.kind) {
     case 'current':

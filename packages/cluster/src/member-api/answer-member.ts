@@ -31,8 +31,11 @@ import { answerGrant } from '../switchover/answer-grant.ts';
 import { acceptGoBack } from '../switchover/go-back/accept-go-back.ts';
 import type { ClusterContext } from '../loops/cluster-context.ts';
 
-/** Members also tell each other which sessions have begun and ended. The panel answers that itself. */
-export type AnsweredName = Exclude<PeerEndpointName, 'takeRevocations' | 'listRevocations' | 'takeSignIns'>;
+/** Members also tell each other which sessions have begun and ended, and whom RADIUS has refused. The panel answers that itself. */
+export type AnsweredName = Exclude<
+  PeerEndpointName,
+  'takeRevocations' | 'listRevocations' | 'takeSignIns' | 'searchRejectLog'
+>;
 
 export interface MemberCall<Name extends EndpointName> {
   readonly body: BodyOf<Name>;

@@ -18,6 +18,7 @@ export type PeerEndpointName = Extract<
   | 'peerStatus'
   | 'noteChange'
   | 'radiusReport'
+  | 'searchRejectLog'
   | 'readinessReport'
   | 'notificationReport'
   | 'notificationLedger'

@@ -53,6 +53,7 @@ const PANEL: readonly EndpointName[] = [
   'previewRenewal',
   'subscriberUsage',
   'signInOutlook',
+  'subscriberRejects',
   'listServices',
   'createService',
   'changeService',

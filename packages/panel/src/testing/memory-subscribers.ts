@@ -43,6 +43,11 @@ export function memorySubscribers(fault: () => Fault | null): SubscriberStore {
       const { is_active } = find(id, owner);
       return { is_active, is_expired: false, password_sealed: null, speed: null, is_at_session_limit: false };
     },
+    async heldName(id, owner) {
+      check();
+      const { username, created_at: since } = find(id, owner);
+      return { username, since };
+    },
     async insert(values, actor) {
       check();
       if (rows.some((known) => known.username === values.username)) {

@@ -147,7 +147,7 @@ async function listen(server: ReturnType<typeof createTcpServer>): Promise<strin
   return `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
 }
 
-test.for(['takeLostRows', 'takeComparedRows', 'mergeLostRows'] as const)(
+test.for(['takeLostRows', 'takeComparedRows', 'mergeLostRows', 'searchRejectLog'] as const)(
   "%s carries subscribers' rows, so it is not sent without TLS",
   async (name) => {
     const { peers } = await aMember(2, 'on');

@@ -14,6 +14,7 @@ import {
 import { readExportTime } from './export-time.ts';
 import { streamSubscribers } from './subscriber-export.ts';
 import { refuseLockedSubscriber } from './lock-waits.ts';
+import { readHeldName } from './held-name.ts';
 import { readSignInFacts } from './sign-in-facts.ts';
 import { requireReseller } from './users.ts';
 import type { DatabasePool } from '../connections/pool.ts';
@@ -55,6 +56,11 @@ export function createSubscriberStore(panel: DatabasePool): SubscriberStore {
       panel.guard(async () => {
         await find(db, id, owner);
         return readSignInFacts(db, id);
+      }),
+    heldName: (id, owner) =>
+      panel.guard(async () => {
+        await find(db, id, owner);
+        return readHeldName(db, id);
       }),
     count: () =>
       panel.guard(async () => {

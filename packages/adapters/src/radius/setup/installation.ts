@@ -28,7 +28,7 @@ export type RadiusRecord = z.infer<typeof recordSchema>;
 
 export interface RadiusInstallation {
   readonly directory: string;
-  /** Everybody may list it. Only FreeRADIUS may read its files. */
+  /** Everybody may list it. Only FreeRADIUS may read its files, and the panel the reject log. */
   readonly spoolDirectory: string;
   readonly authenticationPort: number;
   readonly accountingPort: number;

@@ -2,6 +2,7 @@
 import type { Endpoint } from '../endpoint.ts';
 import * as dashboard from '../../panel/dashboard.ts';
 import { heardRoutersReplySchema } from '../../radius/heard-routers.ts';
+import { subscriberRejectsSchema } from '../../radius/rejects.ts';
 import * as nas from '../../panel/nas.ts';
 import { okReplySchema } from '../../primitives.ts';
 import * as records from '../../panel/records.ts';
@@ -105,6 +106,13 @@ export const accountEndpoints = {
     path: '/api/subscribers/:id/sign-in',
     summary: 'Whether RADIUS would accept the subscriber now, and at which speed',
     reply: signInOutlookSchema,
+  },
+  subscriberRejects: {
+    ...users,
+    method: 'GET',
+    path: '/api/subscribers/:id/rejects',
+    summary: "A subscriber's latest refused sign-ins, from all servers",
+    reply: subscriberRejectsSchema,
   },
   listServices: {
     ...users,

@@ -8,6 +8,7 @@ import * as peer from '../../cluster/peer.ts';
 import * as sessions from '../../accounts/sessions.ts';
 import * as uploads from '../../panel/uploads.ts';
 import { okReplySchema } from '../../primitives.ts';
+import { foundRejectsSchema, rejectSearchSchema } from '../../radius/rejects.ts';
 import { radiusReportSchema } from '../../radius/status.ts';
 import { ledgerSchema, notificationReportSchema } from '../../cluster/notification-ledger.ts';
 import { readinessReportSchema } from '../../health/readiness.ts';
@@ -163,6 +164,14 @@ export const serverEndpoints = {
     path: '/api/cluster/radius-report',
     summary: 'What a member has measured of its FreeRADIUS',
     reply: radiusReportSchema,
+  },
+  searchRejectLog: {
+    ...servers,
+    method: 'POST',
+    path: '/api/cluster/search-reject-log',
+    summary: "A name's latest lines in a member's reject log",
+    body: rejectSearchSchema,
+    reply: foundRejectsSchema,
   },
   notificationReport: {
     ...servers,
