@@ -49,6 +49,8 @@ const QUERIES = {
   routerLine: { ...PANEL, gcTime: 0 },
   // An expiry, a rule or a quota changes it while the page is open.
   signInOutlook: { ...PANEL, refetchInterval: 15_000 },
+  // A clerk waits for the modem's next attempt.
+  subscriberRejects: { ...PANEL, refetchInterval: 15_000 },
   subscriberUsage: PANEL,
 } satisfies Partial<Record<EndpointName, CachePolicy>>;
 

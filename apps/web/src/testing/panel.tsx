@@ -46,6 +46,7 @@ export const server = setupServer(
   http.get('/api/nas/coa', () => HttpResponse.json(coaStatus())),
   http.get('/api/subscribers/:id/sessions', () => HttpResponse.json({ sessions: [], coa_routers: 'none' })),
   http.get('/api/subscribers/:id/sign-in', () => HttpResponse.json(signInOutlook())),
+  http.get('/api/subscribers/:id/rejects', () => HttpResponse.json({ rejects: [], servers: [] })),
   http.get('/api/invoices', () => HttpResponse.json({ rows: [], next: null })),
   http.get('/api/invoice-totals', () => HttpResponse.json(invoiceTotals())),
   http.get('/api/audit-log/actors', () => HttpResponse.json({ actors: ['admin', 'sara'] })),

@@ -83,8 +83,8 @@ export const steps = {
     run: vitest(['hosts'], { tagFilter: '!long', within: OWN_NETWORK }),
   },
   'browser-hosts': {
-    title: 'the page in network namespaces',
-    needs: ['servers', 'browser', 'namespaces'],
+    title: 'the page in network namespaces, and with RADIUS',
+    needs: ['servers', 'browser', 'namespaces', 'radius'],
     needsRoot: true,
     run: playwright('hosts', { within: OWN_NETWORK }),
   },

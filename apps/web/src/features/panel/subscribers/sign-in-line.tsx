@@ -56,7 +56,7 @@ export function SignInLine({ subscriber, isOnline }: { subscriber: Subscriber; i
         {reasons.filter((reason) => reason !== null).join(' ')}
         {isRefused || isOnline ? null : (
           <span className="block text-sm text-muted">
-            {t`If the modem is refused, check its password and the letter case of its user name. RADIUS’ reject log on the servers has the reason.`}
+            {t`If the modem cannot connect, look under “Refused sign-ins”, and check the letter case of its user name.`}
           </span>
         )}
       </span>

@@ -16,6 +16,7 @@ import { typedText } from '../../../ui/typed-text.ts';
 import { WriteButton } from '../../../ui/write-button.tsx';
 import { SessionsCard } from './sessions-card.tsx';
 import { WhenItApplies } from '../when-it-applies.tsx';
+import { RejectsCard } from './rejects-card.tsx';
 import { RenewDialog } from './renew-dialog.tsx';
 import { SignInLine } from './sign-in-line.tsx';
 import { StateBadges } from './state-badges.tsx';
@@ -83,6 +84,7 @@ export function SubscriberDetails({ subscriber, auditLink, invoices, onRemoved }
         </div>
       </Card>
       <SessionsCard subscriber={subscriber} />
+      <RejectsCard subscriber={subscriber} />
       {seesAll ? invoices : null}
       <UsageCard id={subscriber.id} />
       {/* Use the row from when the dialog was opened. A poll must not replace it while the person edits. */}
