@@ -58,7 +58,7 @@ test('shows repeated attempts once, and says what each modem sent', async () => 
   const items = within(card).getAllByRole('listitem');
   expect(items.map((item) => item.textContent)).toEqual([
     expect.stringMatching(
-      /^The modem sent a wrong password.*5 Jan 2027.*since 3 Jan 2027.*: 2.*Tripoli.*tower-3.*4C:5E/,
+      /^The modem sent a wrong password.*5 Jan 2027.*2 times since 3 Jan 2027.*Tripoli.*tower-3.*4C:5E/,
     ),
     expect.stringMatching(/^The modem sent the name “Amina”.*Type “amina”.*Beirut/),
     expect.stringContaining('“AMINA”, which belongs to another subscriber.'),

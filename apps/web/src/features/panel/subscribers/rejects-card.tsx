@@ -71,7 +71,7 @@ function RejectItem({ repeats, name }: { repeats: readonly ServerReject[]; name:
         <Fact label={t`Last refused`}>
           {dateTimeText(newest.at)}
           {repeats.length > 1 ? (
-            <span className="block text-sm text-muted">{t`Attempts since ${since}: ${count}`}</span>
+            <span className="block text-sm text-muted">{t`${count} times since ${since}`}</span>
           ) : null}
         </Fact>
         <Fact label={t`Server`}>
