@@ -4,15 +4,17 @@ import { readdir, readFile, rename, rm, symlink, writeFile, chown, stat } from '
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { SPOOLS } from '@proxpanel/adapters/radius/radius-settings';
+import type { SignInOutlook } from '@proxpanel/contracts/panel/sign-in-outlook';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { makePair } from '@proxpanel/testbed/pair';
+import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import { startRadius, type RadiusServer } from '@proxpanel/testbed/radius-server';
 import { RadiusClient, type Attributes, type Reply } from '@proxpanel/testbed/router/radius-client';
 import { entryOf } from '@proxpanel/testbed/router/strict-router';
 import type { TestServer } from '@proxpanel/testbed/server';
 import type { Testbed } from '@proxpanel/testbed/testbed';
 import { waitFor } from '@proxpanel/testbed/wait-for';
-import { isSpoolEmpty, loggedRejects, sessionsOf } from '../support/radius.ts';
+import { isSpoolEmpty, loggedRejects, readRejects, sessionsOf } from '../support/radius.ts';
 
 const secret = 'a-long-secret';
 const password = 'a-long-password';
@@ -23,6 +25,7 @@ const notUtf8 = Buffer.from('c8edd1e6ca', 'hex');
 let testbed: Testbed;
 let main: TestServer;
 let secondary: TestServer;
+let panel: PanelClient;
 let radius: RadiusServer;
 let secondaryRadius: RadiusServer;
 let toMain: RadiusClient;
@@ -31,7 +34,7 @@ let toSecondary: RadiusClient;
 beforeAll(async () => {
   const pair = await makePair();
   ({ testbed, one: main, other: secondary } = pair);
-  const panel = pair.onePanel;
+  panel = pair.onePanel;
   await panel.expectOk(panel.post('/api/nas', { name: 'router', address: '127.0.0.0/24', secret }));
   for (const username of ['anna', '0xff', 'renewed', '+15550100', 'AA:BB:CC:DD:EE:01']) {
     await panel.expectOk(panel.post('/api/subscribers', { username, password, is_active: username !== 'renewed' }));
@@ -250,6 +253,96 @@ test('a sign-in is accepted after PostgreSQL has ended the connections', async (
   expect(await answerTo(toMain, 'anna')).toBe(ACCEPT);
 });
 
+/** Returns the id of a new subscriber with a service of its own. `changes` are SQL, in which ID and SERVICE are their ids. */
+async function addSubscriber(username: string, changes = ''): Promise<number> {
+  const speeds = { name: username, download_kbps: 20_000, upload_kbps: 5_000 };
+  const service = await panel.expectOk(panel.post<{ id: number }>('/api/services', speeds));
+  const values = { username, password, service_id: service.id };
+  const { id } = await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', values));
+  await main.postgres.query(changes.replaceAll('SERVICE', String(service.id)).replaceAll('ID', String(id)));
+  return id;
+}
+
+const outlookOf = (id: number): Promise<SignInOutlook> =>
+  panel.expectOk(panel.get<SignInOutlook>(`/api/subscribers/${String(id)}/sign-in`));
+const own = (change: string): string => `UPDATE subscribers SET ${change} WHERE id = ID;`;
+const ofService = (change: string): string => `UPDATE services SET ${change} WHERE id = SERVICE;`;
+const rule = (from: string, to: string, isActive = true): string => `
+  INSERT INTO bandwidth_rules (service_id, name, from_time, to_time, download_kbps, upload_kbps, is_active)
+  SELECT SERVICE, 'Until ${to}', time + '${from}', time + '${to}', 40000 + extract(hour FROM interval '${to}'), 8000, ${String(isActive)}
+    FROM CAST(now() AT TIME ZONE panel_time_zone() AS time) AS time;`;
+// Also on the next day, in case midnight passes.
+const USED = `INSERT INTO fup_counters SELECT ID, (now() AT TIME ZONE panel_time_zone())::date + days, 900, 100 FROM generate_series(0, 1) AS days;`;
+const SLOW = ofService('slow_download_kbps = 512, slow_upload_kbps = 128') + USED;
+
+test.each<[string, string, string]>([
+  ['service', 'service', ''],
+  ['paid', 'service', own("expires_at = now() + interval '1 day'")],
+  ['no-service', 'no_service', own('service_id = NULL')],
+  ['rule', 'rule', rule('-1 hour', '1 hour')],
+  ['two-rules', 'rule', rule('-3 hours', '3 hours') + rule('-1 hour', '1 hour')],
+  ['later-rule', 'service', rule('2 hours', '3 hours')],
+  ['inactive-rule', 'service', rule('-1 hour', '1 hour', false)],
+  ['daily-quota', 'daily_quota', SLOW + ofService('daily_quota_bytes = 1000')],
+  ['monthly-quota', 'monthly_quota', SLOW + ofService('monthly_quota_bytes = 1000')],
+  ['quota-and-rule', 'daily_quota', SLOW + ofService('daily_quota_bytes = 1000') + rule('-1 hour', '1 hour')],
+  ['quota-left', 'service', SLOW + ofService('daily_quota_bytes = 9000')],
+  ['quota-without-slow-speed', 'service', USED + ofService('daily_quota_bytes = 1000')],
+])('the sign-in line of "%s" has the speed that FreeRADIUS gives', async (name, reason, changes) => {
+  const { refusals, speed } = await outlookOf(await addSubscriber(name, changes));
+  const reply = await signIn(toMain, name);
+  expect([refusals, speed?.reason, reply?.code]).toEqual([[], reason, ACCEPT]);
+  const rate = reason === 'no_service' ? null : `${String(speed?.upload_kbps)}k/${String(speed?.download_kbps)}k`;
+  expect(reply?.rateLimit).toBe(rate);
+});
+
+test.each<[string, string, string]>([
+  ['inactive', 'inactive', 'is_active = false'],
+  ['expired', 'expired', 'expires_at = now()'],
+  ['no_password', 'no_password_stored', 'password_sealed = NULL'],
+  [
+    'unreadable_password',
+    'no_password_stored',
+    String.raw`password_sealed = overlay(password_sealed PLACING '\x00000000' FROM 2)`,
+  ],
+])('FreeRADIUS refuses a subscriber whose sign-in line says "%s"', async (refusal, reason, change) => {
+  const id = await addSubscriber(refusal, own(change));
+  expect((await outlookOf(id)).refusals).toEqual([refusal]);
+  expect(await answerTo(toMain, refusal)).toBe(REJECT);
+  expect((await readRejects(panel, id)).rejects).toMatchObject([{ reason }]);
+});
+
+test('at the limit of sessions, the sign-in line and FreeRADIUS leave the refusal to the router', async () => {
+  const id = await addSubscriber('limited', ofService('port_limit = 1'));
+  expect(await outlookOf(id)).toMatchObject({ refusals: [], is_at_session_limit: false });
+  await start('limited', 'only');
+  await drained();
+  expect(await outlookOf(id)).toMatchObject({ refusals: [], is_at_session_limit: true });
+  expect(await signIn(toMain, 'limited')).toMatchObject({ code: ACCEPT, attributes: { 'Port-Limit': 1 } });
+});
+
+test("each panel lists both servers' Rejects, and names a server whose panel is stopped", async () => {
+  const id = await addSubscriber('mistyped');
+  await waitFor(async () => (await answerTo(toSecondary, 'mistyped')) === ACCEPT, { describe: 'the copy' });
+  const refuse = (client: RadiusClient, name: string) =>
+    waitFor(async () => (await answerTo(client, name, { 'User-Password': 'wrong' })) === REJECT, { describe: REJECT });
+  await refuse(toMain, 'mistyped');
+  await refuse(toSecondary, 'Mistyped');
+  const both = await readRejects(panel, id);
+  expect(both).toMatchObject({
+    rejects: [
+      { reason: 'unknown_name', username: 'Mistyped', server: { node_id: 2 } },
+      { reason: 'wrong_password', method: 'PAP', server: { node_id: 1 } },
+    ],
+    servers: [{ state: 'read' }, { state: 'read' }],
+  });
+  expect(await readRejects(await secondary.panel().signIn(), id)).toEqual(both);
+
+  await secondary.bff.stop();
+  const servers = [both.servers[0], { ...both.servers[1], state: 'no_answer' }];
+  expect(await readRejects(panel, id)).toEqual({ rejects: both.rejects.slice(1), servers });
+});
+
 test('without its panel a copy accepts, and rejects only while it streams and has replayed everything', async () => {
   const answers = () => Promise.all(['anna', 'renewed', 'nobody'].map((name) => answerTo(toSecondary, name)));
   const until = (condition: string) =>
@@ -257,6 +350,7 @@ test('without its panel a copy accepts, and rejects only while it streams and ha
       describe: condition,
     });
   await secondary.bff.stop();
+  const { length: earlier } = await loggedRejects(secondaryRadius);
   expect(await answers()).toEqual([ACCEPT, REJECT, REJECT]);
 
   await secondary.postgres.query('SELECT pg_wal_replay_pause()');
@@ -273,7 +367,7 @@ test('without its panel a copy accepts, and rejects only while it streams and ha
   await until('NOT EXISTS (SELECT FROM pg_stat_wal_receiver)');
   expect(await answers()).toEqual([ACCEPT, ACCEPT, 'silence']);
   // Only the three Rejects are logged.
-  expect((await loggedRejects(secondaryRadius)).toSorted()).toEqual([
+  expect((await loggedRejects(secondaryRadius)).slice(earlier).toSorted()).toEqual([
     'inactive: User-Name = "renewed" from 127.0.0.1',
     'unknown name: User-Name = "nobody" from 127.0.0.1',
     'unknown name: User-Name = "nobody" from 127.0.0.1',
