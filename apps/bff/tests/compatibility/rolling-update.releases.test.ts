@@ -10,6 +10,7 @@ import type { Writers } from '@proxpanel/testbed/ha/writers';
 import type { TestServer } from '@proxpanel/testbed/server';
 import { makePair, panelOf, waitUntilSettled, type Pair } from '@proxpanel/testbed/pair';
 import { eventTypesOf } from '../support/promotions.ts';
+import { readRejects } from '../support/radius.ts';
 import { refusals, signIn, type SignedIn } from '../support/sessions.ts';
 import { askToSwitch, expectNothingLost, startClients, waitForOperation } from '../support/switchovers.ts';
 import { storeBoundaryRows, storeBoundarySettings } from './boundary-values.ts';
@@ -111,6 +112,8 @@ test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000
   expect(failingReads.filter((failure) => !failure.startsWith('/api/subscriber-changes/progress: 404'))).toEqual([]);
   expect(await readRows(panelOf(pair, other))).toMatchObject(rows);
   await expectForwarding(pair, release);
+  const { servers } = await readRejects(panelOf(pair, other), 1);
+  expect(servers.map(({ state }) => state)).toEqual(['outdated', 'not_set_up']);
 
   // As `proxpanel-cluster update` does on main: it hands over first, if the versions allow that.
   const [old, updated] = await Promise.all([statusOf(pair, one), statusOf(pair, other)]);

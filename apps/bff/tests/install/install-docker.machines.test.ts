@@ -18,6 +18,7 @@ import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
 import { lookingCommands, restartCommands } from '../support/printed-commands.ts';
 import { promoteWhenLost } from '../support/promotions.ts';
 import { waitUntilProtected } from '../support/protection.ts';
+import { readRejects, type Subscriber } from '../support/radius.ts';
 
 const SETUP_LIMIT_MS = 240_000;
 const ROUTER_SECRET = 'a-secret-of-the-router';
@@ -352,14 +353,20 @@ test('a new subscriber signs in through RADIUS', async () => {
   expect(await signInByRadius(secondary)).toContain('Received Access-Accept');
 });
 
-test("the guide's command finds a refused sign-in, also after the log was rotated", async () => {
+test('the panel finds a refused sign-in, also after the log was rotated', async () => {
   const inContainer = 'docker exec proxpanel-radius';
   const spool = '/var/lib/proxpanel-radius/spool';
   await follow(secondary, `${inContainer} truncate -s 20M ${spool}/rejects.log`);
   await follow(secondary, `${inContainer} radtest Anna wrong 127.0.0.1 1 ${ROUTER_SECRET} 0 127.0.0.1 || true`);
   await waitFor(() => follow(secondary, `${inContainer} ls ${spool}/rejects.1.log`), { describe: 'the rotation' });
-  const found = await follow(secondary, `{ ${blockNamed('find-rejects-docker')}} | tail -c 200`);
-  expect(found).toContain('unknown name: User-Name = "Anna"');
+  const panel = await panelOf(main).signIn();
+  const { subscribers } = await panel.expectOk(
+    panel.get<{ subscribers: Subscriber[] }>('/api/subscribers?search=anna'),
+  );
+  const { rejects, servers } = await readRejects(panel, subscribers[0]?.id ?? 0);
+  expect(rejects[0]).toMatchObject({ reason: 'unknown_name', username: 'Anna' });
+  expect(servers).toMatchObject([{ state: 'read' }, { state: 'read' }]);
+  expect(await follow(secondary, `${inContainer} stat -c %a ${spool}/rejects.1.log`)).toContain('600');
 });
 
 /** Returns the command that asks for this path and checks the certificate. */

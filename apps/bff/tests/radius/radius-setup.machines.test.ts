@@ -11,7 +11,7 @@ import { PanelClient } from '@proxpanel/testbed/panel-client';
 import { bootMachines, type SystemdMachine } from '@proxpanel/testbed/systemd-machine';
 import { waitFor } from '@proxpanel/testbed/wait-for';
 import { openWorkspace, type Workspace } from '@proxpanel/testbed/workspace';
-import { record } from '../support/radius.ts';
+import { readRejects, record } from '../support/radius.ts';
 
 const DIRECTORY = '/etc/freeradius/proxpanel';
 const SECRET = 'a-secret-of-the-router';
@@ -21,6 +21,7 @@ let first: SystemdMachine;
 let second: SystemdMachine;
 let token: string;
 let password: string;
+let annaId: number;
 
 const bash = async (machine: SystemdMachine, script: string, input = ''): Promise<string> => {
   const prelude = 'export DEBIAN_FRONTEND=noninteractive; apt-get() { command apt-get --yes "$@"; }; set -e; cd ~';
@@ -58,9 +59,8 @@ beforeAll(async () => {
   const service = await panel.expectOk(
     panel.post<{ id: number }>('/api/services', { name: 'Home', download_kbps: 2_000, upload_kbps: 500 }),
   );
-  await panel.expectOk(
-    panel.post('/api/subscribers', { username: 'anna', password: 'anna-password', service_id: service.id }),
-  );
+  const anna = { username: 'anna', password: 'anna-password', service_id: service.id };
+  ({ id: annaId } = await panel.expectOk(panel.post<{ id: number }>('/api/subscribers', anna)));
   const byHand = blockNamed('radius-by-hand');
   await bash(first, byHand.replace('radius --directory', 'radius --port 1645 --spool /var/spool/own --directory'));
 });
@@ -75,6 +75,10 @@ test('an update whose configuration does not start is rolled back; the next try 
   await bash(first, `sed -i 's/\tauth = no/\tauth = yes/' ${DIRECTORY}/radiusd.conf`);
   const readFiles = (): Promise<string> => bash(first, `cat ${DIRECTORY}/{radiusd,servers}.conf`);
   const old = await readFiles();
+  // As release 2.2.0 leaves it.
+  const line = '2020-01-05 14:02:11 expired: User-Name = "anna" from 10.0.0.1  \n';
+  await bash(first, 'install -o freerad -g freerad -m 600 /dev/null /var/spool/own/rejects.1.log');
+  await bash(first, 'cat >/var/spool/own/rejects.1.log', line);
   expect(await bash(first, 'apt-get install ./new.deb')).toContain('It did not start');
   expect(await signIn(first, 1645)).toContain('Access-Accept');
   expect(await readFiles()).toBe(old);
@@ -102,13 +106,28 @@ test('a join needs no restart of FreeRADIUS; --no-radius lasts until --radius', 
   expect(await unitOf(second, 'MainPID')).toBe(started);
 });
 
-test("under Debian's unit, a refused sign-in is logged and a full log is rotated", async () => {
+test("under Debian's units, the panel reads both servers' reject logs, also a rotated one", async () => {
   const spool = '/var/spool/proxpanel-radius';
-  await bash(second, `install -o freerad -m 600 /dev/null ${spool}/rejects.log; truncate -s 20M ${spool}/rejects.log`);
+  await bash(
+    second,
+    `install -o freerad -g proxpanel -m 640 /dev/null ${spool}/rejects.log; truncate -s 20M ${spool}/rejects.log`,
+  );
   await bash(second, `radtest Anna wrong 127.0.0.1 1 ${SECRET} 0 127.0.0.1 || true`);
   await waitFor(() => bash(second, `ls ${spool}/rejects.1.log`), { describe: 'the rotation' });
-  const found = await bash(second, `{ ${blockNamed('find-rejects')}} | tail -c 200`);
-  expect(found).toContain('unknown name: User-Name = "Anna"');
+  await bash(second, `radtest ANNA wrong 127.0.0.1 1 ${SECRET} 0 127.0.0.1 || true`);
+  await bash(first, `radtest anna wrong 127.0.0.1:1645 1 ${SECRET} 0 127.0.0.1 || true`);
+  expect(await readRejects(await panelOf(first), annaId)).toMatchObject({
+    rejects: [{ username: 'anna' }, { username: 'ANNA' }, { username: 'Anna' }, { reason: 'expired' }],
+    servers: [{ state: 'read' }, { state: 'read' }],
+  });
+
+  const readableBy = (user: string): Promise<string> =>
+    bash(
+      second,
+      `cd ${spool}; setpriv --reuid=${user} --regid=$(id -g ${user}) --init-groups find . -type f -readable | sort`,
+    );
+  expect(await readableBy('proxpanel')).toBe('./rejects.1.log\n./rejects.log');
+  for (const user of ['postgres', 'redis', 'nobody']) expect(await readableBy(user), user).toBe('');
 });
 
 test('after a switchover, the old main delivers its accounting', async () => {

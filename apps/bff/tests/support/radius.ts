@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { SubscriberRejects } from '@proxpanel/contracts/radius/rejects';
 import type { PanelClient } from '@proxpanel/testbed/panel-client';
 import type { RadiusServer } from '@proxpanel/testbed/radius-server';
 import type { TestServer } from '@proxpanel/testbed/server';
@@ -93,4 +94,9 @@ export async function loggedRejects({ spoolDirectory }: RadiusServer): Promise<s
       .replace(/ +at [\d.]+$/, '')
       .trimEnd(),
   );
+}
+
+/** Returns a subscriber's refused sign-ins, as this caller sees them. */
+export function readRejects(reader: PanelClient, id: number): Promise<SubscriberRejects> {
+  return reader.expectOk(reader.get<SubscriberRejects>(`/api/subscribers/${String(id)}/rejects`));
 }
