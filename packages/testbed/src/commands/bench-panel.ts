@@ -15,6 +15,7 @@ import { abortOnSignals, formatDuration, formatTable } from './steps.ts';
 const names = [
   'lists',
   'help-desk',
+  'rejects',
   'guard',
   'sessions',
   'heartbeats',
