@@ -10,6 +10,7 @@ const render = (...hosts: readonly string[]): string =>
     accountingPort: 2,
     hasIpv6: false,
     account: null,
+    isRejectLogShared: false,
     login: { user: 'radius', password: 'secret' },
     databaseName: 'panel',
     local: { host: 'one', port: 5432 },

@@ -40,7 +40,16 @@ async function ask(service: string, sql: string): Promise<string> {
   // The first of the members does not answer at all.
   const members = [{ host: '127.0.0.1', port: 1 }, local];
   const parts = { directory, spoolDirectory: directory, authenticationPort: 1, accountingPort: 2, hasIpv6: false };
-  const text = renderServiceFile({ ...parts, account: null, login, databaseName, local, members, encryptionKey });
+  const text = renderServiceFile({
+    ...parts,
+    account: null,
+    isRejectLogShared: false,
+    login,
+    databaseName,
+    local,
+    members,
+    encryptionKey,
+  });
   await writeFile(path, text, { mode: 0o600 });
   const environment = { ...plainEnvironment, PGSERVICEFILE: path };
   const { stdout, stderr } = await run(['psql', `service=${service}`, '-XAtc', sql], { environment });
