@@ -47,11 +47,11 @@ interface ZoneDay {
 export function createZoneWriter(timeZone: string): (time: string) => string {
   const { offsetAt, offsetOn } = offsetsOf(timeZone);
   const clocks = Array.from({ length: DAY_MINUTES }, (_, minutes) => clockOf(minutes));
-  const cache = new Map<string, ZoneDay>();
+  const cache = new Map<number, ZoneDay>();
   const readDay = (time: string): ZoneDay | undefined => {
     const atMs = Date.parse(time);
     // The zone could move the time out of the years 1 to 9999.
-    if (Number.isNaN(atMs) || !/^\d{4}-/.test(time) || /^(?:0001-01-01|9999-12-31)/.test(time)) return undefined;
+    if (Number.isNaN(atMs) || /^(?:0001-01-01|9999-12-31)/.test(time)) return undefined;
     const day = Math.floor(atMs / DAY_MS);
     const changesClocks = offsetOn(day) !== offsetOn(day + 1);
     const offsetMinutes = (changesClocks ? offsetAt(atMs) : offsetOn(day)) / MINUTE_MS;
@@ -62,18 +62,29 @@ export function createZoneWriter(timeZone: string): (time: string) => string {
       offset: `${offsetMinutes < 0 ? '-' : '+'}${clockOf(Math.abs(offsetMinutes))}`,
       days: [day - 1, day, day + 1].map((each) => new Date(each * DAY_MS).toISOString().slice(0, 11)),
     };
-    if (!changesClocks && cache.size < MAX_CACHED_DAYS) cache.set(time.slice(0, 10), found);
+    if (!changesClocks && cache.size < MAX_CACHED_DAYS) cache.set(dayKeyOf(time), found);
     return found;
   };
   return (time) => {
-    const day = cache.get(time.slice(0, 10)) ?? readDay(time);
+    if (time[4] !== '-' || !time.endsWith('Z')) return time;
+    const day = cache.get(dayKeyOf(time)) ?? readDay(time);
     if (day === undefined) return time;
     // Counted from the start of the day before, so it is never negative.
-    const minutes = DAY_MINUTES + Number(time.slice(11, 13)) * 60 + Number(time.slice(14, 16)) + day.offsetMinutes;
+    const minutes = DAY_MINUTES + twoDigitsAt(time, 11) * 60 + twoDigitsAt(time, 14) + day.offsetMinutes;
     const [date = '', clock = ''] = [day.days[Math.floor(minutes / DAY_MINUTES)], clocks[minutes % DAY_MINUTES]];
     return date + clock + time.slice(16, -1) + day.offset;
   };
 }
+
+const ZERO = '0'.charCodeAt(0);
+
+/** Makes no string, unlike `slice`. */
+const twoDigitsAt = (text: string, index: number): number =>
+  (text.charCodeAt(index) - ZERO) * 10 + text.charCodeAt(index + 1) - ZERO;
+
+/** 20270131 for a time on 31 January 2027. */
+const dayKeyOf = (time: string): number =>
+  twoDigitsAt(time, 0) * 1e6 + twoDigitsAt(time, 2) * 1e4 + twoDigitsAt(time, 5) * 100 + twoDigitsAt(time, 8);
 
 const clockOf = (minutes: number): string =>
   [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
