@@ -7,6 +7,7 @@ import process from 'node:process';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
 import { plainEnvironment } from '@proxpanel/testbed/command';
 import { expect, test } from 'playwright/test';
+import { expectAccessible } from './steps/accessible.ts';
 import { addSubscriber, openClusterTab, openPanel, sendSignIn } from './steps/panel-page.ts';
 import { testbedOfFile } from './steps/servers.ts';
 
@@ -38,6 +39,47 @@ test('a reseller, added on the command line, has no Cluster tab and gets the 403
     .query(`INSERT INTO services (name, download_kbps, upload_kbps, price_minor, expiry_value, expiry_unit, pool)
     VALUES ('Home 20', 20000, 5000, 0, 1, 'month', '')`);
   await addSubscriber(page, 'dina', 'Home 20');
+});
+
+test('staff sell and invoice, and are offered nothing that the server refuses', async ({ browser }) => {
+  const server = testbed().server('server');
+  const api = await server.panel().signIn();
+  const clerk = { username: 'clerk', password: 'works-at-the-counter', role: 'staff' };
+  await api.expectOk(api.post('/api/people', { ...clerk, own_password: server.adminPassword }));
+  const service = { name: 'Counter 8', download_kbps: 8_000, upload_kbps: 2_000, price_minor: 2_500 };
+  await api.expectOk(api.post('/api/services', { ...service, expiry_value: 1, expiry_unit: 'month' }));
+  const page = await openPanel(browser, server, '/dashboard');
+  const refused: string[] = [];
+  page.on('response', (response) => {
+    if (response.status() === 403) refused.push(response.url());
+  });
+  await sendSignIn(page, clerk.username, clerk.password);
+  const menu = page.getByRole('navigation', { name: 'Panel' }).getByRole('link');
+  await expect(menu).toHaveText(['Dashboard', 'Subscribers', 'Services', 'Invoices', 'Audit log', 'Settings']);
+  await addSubscriber(page, 'walid', service.name);
+  await expect(page.getByRole('main').getByRole('link', { name: /Import|Export|Undo/ })).toHaveCount(0);
+  await expect(page.getByRole('checkbox')).toHaveCount(0);
+  await page.getByRole('link', { name: 'walid' }).click();
+  await page.getByRole('link', { name: 'Make an invoice' }).click();
+  await expect(page.getByLabel(/^Amount/)).toHaveValue('25.00');
+  await page.getByRole('button', { name: 'Make invoice' }).click();
+  await page.getByRole('button', { name: /^Mark paid/ }).click();
+  await expect(page.getByRole('button', { name: /^Reopen/ })).toBeVisible();
+  await expect(page.getByRole('link', { name: /Export/ })).toHaveCount(0);
+  for (const [name, text] of [
+    ['Services', service.name],
+    ['Audit log', 'walid'],
+  ] as const) {
+    await menu.getByText(name).click();
+    await expect(page.getByRole('table', { name })).toContainText(text);
+    await expect(page.getByRole('button', { name: /^(Add|Edit|Remove)/ })).toHaveCount(0);
+    await expectAccessible(page, `${name} of staff`);
+  }
+  for (const path of ['/routers', '/resellers', '/subscribers/import', '/settings/people', '/settings/cluster']) {
+    await page.goto(path);
+    await expect(page.getByRole('heading', { name: '403 – not allowed' })).toBeVisible();
+  }
+  expect(refused).toEqual([]);
 });
 
 test('signing out ends the session, also for a page that kept its cookie', async ({ browser }) => {

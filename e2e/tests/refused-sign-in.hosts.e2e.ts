@@ -10,7 +10,7 @@ const MODEM = { username: 'amina', password: 'typed-into-the-modem', method: 'ch
 
 /** Adds a clerk, who signs in on main. */
 async function signInAsNewClerk(browser: Browser, { one, onePanel }: Pair): Promise<Page> {
-  const clerk = { username: 'clerk', password: 'the-password-of-the-clerk', role: 'admin' };
+  const clerk = { username: 'clerk', password: 'the-password-of-the-clerk', role: 'staff' };
   await onePanel.expectOk(onePanel.post('/api/people', { ...clerk, own_password: one.adminPassword }));
   const page = await openPanel(browser, one);
   await sendSignIn(page, clerk.username, clerk.password);

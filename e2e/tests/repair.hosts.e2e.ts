@@ -286,9 +286,9 @@ test.describe('after a week on two mains', () => {
     await headline(page).getByRole('link', { name: 'Repair' }).click({ timeout: 60_000 });
     await press('Which server stays main?', 'Keep Tripoli');
     await press('Reseller: north', 'The same, with Tripoli’s sign-in');
-    await press('Staff account: tarek', 'Keep Beirut’s');
+    await press('Panel account: tarek', 'Keep Beirut’s');
     await expect(page.getByText('3 of 3')).toBeVisible();
-    await press('Staff account: sara', 'Add to main');
+    await press('Panel account: sara', 'Add to main');
     await expect(page.getByText('122 of these rows seem to be on Tripoli already.')).toBeVisible();
     await press('Add the missing rows to Tripoli', 'Add all');
     await press('120 subscribers are on both servers', 'They are the same');
@@ -341,7 +341,7 @@ test.describe('with interruptions', () => {
     await headline(page).getByRole('link', { name: 'Repair' }).click({ timeout: 60_000 });
     await expect(page.getByText('Only on Tripoli: nothing.')).toBeVisible({ timeout: 60_000 });
     await button(page, 'Keep Tripoli').click();
-    await expectStep(page, 'Staff account: sara');
+    await expectStep(page, 'Panel account: sara');
     await expect(
       page.getByText('This is your own account. You will be signed out, and must sign in with'),
     ).toBeVisible();

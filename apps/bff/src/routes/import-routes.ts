@@ -5,7 +5,7 @@ import type { ImportLine } from '@proxpanel/contracts/panel/subscriber-import';
 import { importSubscribers, type ImportDeps } from '@proxpanel/panel/import/import-subscribers';
 import type { LargeWork } from '@proxpanel/panel/mass-changes/large-work';
 import { ownerOf } from '@proxpanel/panel/ownership';
-import { mayOmitService } from '@proxpanel/panel/subscribers/service-rule';
+import { hasRight } from '@proxpanel/contracts/accounts/rights';
 import type { Register } from '../http/endpoints/call.ts';
 import { StreamReply } from '../http/endpoints/raw-reply.ts';
 
@@ -17,7 +17,7 @@ export function registerImportRoutes(register: Register, deps: ImportDeps & { re
           options: query,
           actor: user.username,
           owner: ownerOf(user),
-          mayOmitService: mayOmitService(user),
+          mayOmitService: hasRight(user, 'omitService'),
           read(offset, length) {
             requireCaller(signal);
             return body.read(offset, length);

@@ -107,7 +107,7 @@ test('the SQL file skips a duplicate name with its invoice, and invents no passw
   ]);
 });
 
-test('Add all adds each new business row once, and no change or staff account', async () => {
+test('Add all adds each new business row once, and no change or panel account', async () => {
   const result = await addAll(false);
   expect(result).toMatchObject(expected);
   expect(skippedIn(result)).toEqual(conflicts);

@@ -18,7 +18,7 @@ import { isNotSignedIn } from './errors.ts';
 import { queryKeys } from './query-keys.ts';
 
 /**
- * Says whether this person sees the cluster and the records of all resellers. Admins and viewers do. A viewer cannot change
+ * Says whether this person sees the cluster, the settings and every kind of record. Admins and viewers do. A viewer cannot change
  * them: see `useWrites` and `forViewer`.
  */
 export function canSeeAll(me: Pick<MeReply, 'user'> | null | undefined): boolean {
@@ -33,6 +33,13 @@ export function isAdmin(me: Pick<MeReply, 'user'> | null | undefined): boolean {
 export function mayCall(me: Pick<MeReply, 'user'> | null | undefined, name: EndpointName): boolean {
   return me != null && rolesFor(name).includes(me.user.role);
 }
+
+/** Says whether this person sees services, invoices and the audit log. */
+export const seesRecords = (me: Pick<MeReply, 'user'> | null | undefined): boolean => mayCall(me, 'listInvoices');
+
+/** A viewer may look at the import's page, as at every other one of an admin. */
+export const seesImport = (me: Pick<MeReply, 'user'> | null | undefined): boolean =>
+  canSeeAll(me) || mayCall(me, 'importSubscribers');
 
 export function useMayCall(name: EndpointName): boolean {
   return mayCall(useMe().data, name);

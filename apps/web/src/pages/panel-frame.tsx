@@ -16,7 +16,7 @@ import { Suspense, useState } from 'react';
 import { Link, NavLink, Outlet, useLocation } from 'react-router';
 import { useLastReply } from '../api/cluster-status.ts';
 import { wholeTextOf } from '../api/errors.ts';
-import { canSeeAll, useMe, useSignOut } from '../api/session.ts';
+import { canSeeAll, seesRecords, useMe, useSignOut } from '../api/session.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
 import { userRoleText } from '../api/user-role.ts';
 import { Brand } from '../features/panel/branding/brand.tsx';
@@ -39,14 +39,14 @@ const PanelExtras = lazyPage(async () => (await import('./panel-extras.tsx')).Pa
 const navClass = ({ isActive }: { isActive: boolean }): string =>
   `flex min-h-(--touch) items-center gap-2.5 rounded-md px-2.5 py-1.5 font-medium ${isActive ? 'bg-sunken text-ink' : 'text-muted hover:bg-sunken hover:text-ink'}`;
 
-const ways = (): readonly { address: string; name: string; icon: LucideIcon; notForResellers?: true }[] => [
+const ways = (): readonly { address: string; name: string; icon: LucideIcon; who?: typeof canSeeAll }[] => [
   { address: '/dashboard', name: t`Dashboard`, icon: LayoutDashboard },
   { address: '/subscribers', name: t`Subscribers`, icon: Users },
-  { address: '/services', name: t`Services`, icon: Layers, notForResellers: true },
-  { address: '/routers', name: t`Routers (NAS)`, icon: Router, notForResellers: true },
-  { address: '/resellers', name: t`Resellers`, icon: Store, notForResellers: true },
-  { address: '/invoices', name: t`Invoices`, icon: ReceiptText, notForResellers: true },
-  { address: '/audit-log', name: t`Audit log`, icon: History, notForResellers: true },
+  { address: '/services', name: t`Services`, icon: Layers, who: seesRecords },
+  { address: '/routers', name: t`Routers (NAS)`, icon: Router, who: canSeeAll },
+  { address: '/resellers', name: t`Resellers`, icon: Store, who: canSeeAll },
+  { address: '/invoices', name: t`Invoices`, icon: ReceiptText, who: seesRecords },
+  { address: '/audit-log', name: t`Audit log`, icon: History, who: seesRecords },
   { address: '/settings', name: t`Settings`, icon: Settings2 },
 ];
 
@@ -102,7 +102,7 @@ function Head({ me, isClusterTab }: { me: MeReply | null; isClusterTab: boolean 
   const { pathname } = useLocation();
   const [openAt, setOpenAt] = useState<string | null>(null);
   const isOpen = openAt === pathname;
-  const shownWays = ways().filter(({ notForResellers = false }) => seesAll || !notForResellers);
+  const shownWays = ways().filter(({ who }) => who?.(me) ?? true);
   const inMenu = `${isOpen ? 'flex' : 'hidden'} w-full flex-col md:flex`;
   return (
     <header className="flex flex-wrap items-center gap-x-3 gap-y-2 px-4 py-2.5 md:sticky md:top-0 md:h-dvh md:flex-col md:flex-nowrap md:items-stretch md:gap-4 md:overflow-y-auto md:px-3 md:py-5">

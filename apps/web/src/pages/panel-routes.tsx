@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { I18nProvider } from '@lingui/react';
 import { isValidElement, Suspense } from 'react';
 import { createRoutesFromElements, matchRoutes, Navigate, Route, Routes } from 'react-router';
+import { canSeeAll, seesImport, seesRecords } from '../api/session.ts';
 import { direction } from '../stores/language.ts';
 import { useTheme } from '../stores/theme.ts';
 import { ErrorBoundary } from '../ui/error-boundary.tsx';
@@ -10,7 +11,7 @@ import { clusterRoutes } from './cluster-routes.tsx';
 import { isLazyPage, lazyPage } from './lazy-page.tsx';
 import { NotFoundPage } from './not-found-page.tsx';
 import { PanelFrame } from './panel-frame.tsx';
-import { NotForResellers, RequireUser } from './require-user.tsx';
+import { OnlyFor, RequireUser } from './require-user.tsx';
 import { SettingsPage } from './settings-page.tsx';
 
 // Load each page only when it is first shown. Most pages need the large form library, and resellers never see half of the
@@ -51,13 +52,17 @@ export const panelRoutes = (
         <Route index element={<Navigate to="/dashboard" replace />} />
         <Route path="/dashboard" element={<DashboardPage />} />
         <Route path="/subscribers" element={<SubscribersPage />} />
-        <Route path="/subscribers/import" element={<SubscriberImportPage />} />
+        <Route element={<OnlyFor who={seesImport} />}>
+          <Route path="/subscribers/import" element={<SubscriberImportPage />} />
+        </Route>
         <Route path="/subscribers/changes" element={<SubscriberChangesPage />} />
         <Route path="/subscribers/:id" element={<SubscriberPage />} />
-        <Route element={<NotForResellers />}>
-          <Route path="/services" element={<ServicesPage />} />
+        <Route element={<OnlyFor who={canSeeAll} />}>
           <Route path="/routers" element={<NasPage />} />
           <Route path="/resellers" element={<ResellersPage />} />
+        </Route>
+        <Route element={<OnlyFor who={seesRecords} />}>
+          <Route path="/services" element={<ServicesPage />} />
           <Route path="/invoices" element={<InvoicesPage />} />
           <Route path="/invoices/:id" element={<InvoicePage />} />
           <Route path="/audit-log" element={<AuditPage />} />
@@ -66,7 +71,7 @@ export const panelRoutes = (
           <Route index element={<Navigate to="appearance" replace />} />
           <Route path="appearance" element={<AppearancePage />} />
           <Route path="account" element={<AccountPage />} />
-          <Route element={<NotForResellers />}>
+          <Route element={<OnlyFor who={canSeeAll} />}>
             <Route path="people" element={<PeoplePage />} />
             <Route path="tokens" element={<TokensPage />} />
             <Route path="company" element={<CompanyPage />} />

@@ -1,8 +1,9 @@
 import { t } from '@lingui/core/macro';
+import type { MeReply } from '@proxpanel/contracts/accounts/auth';
 import { Suspense } from 'react';
 import { Navigate, Outlet, useLocation } from 'react-router';
 import { originalOf, sentenceOf } from '../api/errors.ts';
-import { canSeeAll, hasSessionEnded, useMe } from '../api/session.ts';
+import { hasSessionEnded, useMe } from '../api/session.ts';
 import { Original } from '../ui/banner.tsx';
 import { Button } from '../ui/button.tsx';
 import { StatePage } from '../ui/state-page.tsx';
@@ -61,8 +62,7 @@ export function RequireUser() {
   );
 }
 
-/** Shows the page to admins and viewers. Resellers see "not allowed" (docs/glossary.md#people). */
-export function NotForResellers() {
-  const me = useMe();
-  return canSeeAll(me.data) ? <Outlet /> : <ForbiddenPage />;
+/** Shows "not allowed" to everybody else (docs/panel.md#people). */
+export function OnlyFor({ who }: { who: (me: MeReply | null | undefined) => boolean }) {
+  return who(useMe().data) ? <Outlet /> : <ForbiddenPage />;
 }

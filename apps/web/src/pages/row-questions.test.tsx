@@ -48,8 +48,8 @@ test('asks about staff first, and adds waiting rows without a click once their t
     return runResult({ added: { subscribers: 1 }, questions, duplicates, waiting: 2 - duplicates.length });
   };
   const user = openPanel(RECOVERY);
-  await expectCard('Staff account: c0', '1 of 1');
-  expect([stepLines(), main.runs]).toEqual([['Staff accounts (not yet)', 'Add the missing rows (not yet)'], []]);
+  await expectCard('Panel account: c0', '1 of 1');
+  expect([stepLines(), main.runs]).toEqual([['Panel accounts (not yet)', 'Add the missing rows (not yet)'], []]);
   await press(user, 'Add to main');
   await screen.findByText(/^1 of these rows seems to be on DC1 Primary already\./);
   await press(user, 'Add all');

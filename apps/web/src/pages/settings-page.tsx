@@ -35,7 +35,7 @@ export function settingsTabs(me: MeReply | null | undefined): readonly Tab[] {
   return [...everybodysTabs(), ...(canSeeAll(me) ? tabsOfAll() : [])];
 }
 
-/** The settings, with one tab for each group. Resellers see only the first two. */
+/** The settings, with one tab for each group. Staff and resellers see only the first two. */
 export function SettingsPage() {
   const me = useMe();
   const { pathname } = useLocation();

@@ -95,7 +95,7 @@ function watchReturns(context: PeersContext): () => boolean {
 
 /**
  * Returns whether a main of this term counts as this server's main. A replaced or rival main may have revoked the credentials that are
- * valid here, and only an admin decides about those (docs/safety.md#staff-accounts).
+ * valid here, and only an admin decides about those (docs/safety.md#panel-accounts).
  */
 function isCurrentTerm(membership: Membership, term: number): boolean {
   return configuredRole(membership) === 'main' ? term > membership.term : term >= membership.main_term;

@@ -185,7 +185,7 @@ interface Origin {
  */
 export type PasswordState = 'arrived' | 'kept' | 'unknown';
 
-/** What a row of `users` needs besides its values (docs/safety.md#staff-accounts). */
+/** What a row of `users` needs besides its values (docs/safety.md#panel-accounts). */
 export interface StaffAccounts {
   /** Locks all admins, in the order in which each change of an account does. Returns the ids of those who can sign in. */
   lockAdmins(): Promise<string[]>;

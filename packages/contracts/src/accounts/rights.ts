@@ -11,6 +11,8 @@ const ROLES_BY_RIGHT = {
   seeBandwidthRules: ['admin', 'viewer'],
   /** Others get only the entries about `COUNTER_ENTITIES`. */
   seeWholeAuditLog: ['admin', 'viewer'],
+  /** Such a subscriber has no speed limit and no end. */
+  omitService: ['admin'],
   chooseReseller: ['admin'],
   /** The address could be that of a gateway, or of another reseller's customer. */
   setFixedIp: ['admin'],

@@ -24,6 +24,7 @@ const STAFF: ReadonlySet<EndpointName> = new Set([
   'previewRenewal',
   'subscriberUsage',
   'signInOutlook',
+  'subscriberRejects',
   'subscriberSessions',
   'disconnectSubscriber',
   // Invoices. A printed one has the company's name and contact.

@@ -10,7 +10,7 @@ export const MERGED_TABLES: readonly string[] = [...RADIUS_TABLES, 'sign_ins'];
  * - `business`: subscribers, payments, services and routers.
  * - `radius`, `sign_in`: main merges it without an admin.
  * - `ignored`: main computes it from `radacct`, or it is a deletion of a merged row, which is never copied.
- * - `other`: staff accounts, settings, the audit log, and tables that the panel does not know. It needs an admin.
+ * - `other`: panel accounts, settings, the audit log, and tables that the panel does not know. It needs an admin.
  */
 type RowKind = 'business' | 'radius' | 'sign_in' | 'ignored' | 'other';
 

@@ -62,7 +62,7 @@ export const storedRowSchema = lostRowSchema.extend({
   entries: z.array(uuidSchema).optional(),
   /** The columns that each of them has changed. Missing: there is only one. */
   entry_columns: z.array(z.array(z.string())).optional(),
-  /** Who `reseller_id` is. Staff accounts are not in the journal, so a list with a gap may lack a new one. */
+  /** Who `reseller_id` is. Panel accounts are not in the journal, so a list with a gap may lack a new one. */
   reseller: z.object({ username: z.string(), created_at: z.string() }).optional(),
   /** Only for a session. Missing: nobody had its name, or the list is of an older panel. */
   subscriber: sessionSubscriberSchema.optional(),
@@ -84,7 +84,7 @@ export const JOURNALLED_TABLES: readonly string[] = [
   'reseller_transactions',
 ];
 
-/** The tables whose new rows "Add all" inserts, parents first. Staff accounts give access, so an admin adds each one. */
+/** The tables whose new rows "Add all" inserts, parents first. Panel accounts give access, so an admin adds each one. */
 export const BUSINESS_TABLES: readonly string[] = [...JOURNALLED_TABLES, 'radacct'];
 
 /** An admin may say that main's row with the same value in this column is the same one. By table. */
@@ -293,7 +293,7 @@ export const addedRowsReplySchema = z.object({
   given_up_renewals: z.int().nonnegative().optional(),
   /** The numbers of the oldest open rows that "Add all" never takes, such as deletions. Missing: main has an older panel. */
   manual: z.array(z.int().nonnegative()).optional(),
-  /** The numbers of the open staff accounts, oldest first. Other rows may refer to them. Missing: main has an older panel. */
+  /** The numbers of the open panel accounts, oldest first. Other rows may refer to them. Missing: main has an older panel. */
   staff: z.array(z.int().nonnegative()).optional(),
   /** "Add all" takes `with_questions`, and main has the routes `duplicates`, `progress` and `open`. */
   offers_questions: z.literal(true).optional(),

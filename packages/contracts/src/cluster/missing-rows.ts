@@ -5,7 +5,7 @@ import { rowActSchema, type LostRow, type LostRowList } from './lost-rows.ts';
 /** Rows by table. A table without rows has no entry. */
 export type RowCounts = Readonly<Record<string, number>>;
 
-/** These rows stay in the list, and nobody has to add them. Revocations reach main by themselves (docs/safety.md#staff-accounts). */
+/** These rows stay in the list, and nobody has to add them. Revocations reach main by themselves (docs/safety.md#panel-accounts). */
 const LOG_TABLES: ReadonlySet<string> = new Set([
   'audit_log',
   'sign_ins',

@@ -7,7 +7,7 @@ import { ownerOf, requireMayChooseReseller } from '../ownership.ts';
 import type { BusinessCalendar, ResellerStore, ServiceStore, SubscriberStore, SubscriberValues } from '../ports.ts';
 import type { ColumnSeal } from '../seal-column.ts';
 import { resolveTime } from '../business-time.ts';
-import { mayOmitService, serviceNeeded } from './service-rule.ts';
+import { serviceNeeded } from './service-rule.ts';
 
 export interface SubscriberDeps {
   readonly subscribers: SubscriberStore;
@@ -29,7 +29,7 @@ export async function createSubscriber(
   body: CreateSubscriberBody,
 ): Promise<Subscriber> {
   const values = { ...(await toStoredValues(deps, user, body)), username: body.username };
-  if (body.service_id == null && !mayOmitService(user)) throw missingService();
+  if (body.service_id == null && !hasRight(user, 'omitService')) throw missingService();
   if (body.service_id != null && body.expires_at === undefined) {
     const { expiry_value: count, expiry_unit: unit } = await deps.services.find(body.service_id);
     values.expires_at = count === null ? null : await deps.calendar.add(deps.nowMs(), count, unit);
@@ -50,7 +50,7 @@ export async function changeSubscriber(
 ): Promise<Subscriber> {
   const target = { id, rowVersion, owner: ownerOf(user) };
   const values = await toStoredValues(deps, user, body);
-  if (body.service_id === null && !mayOmitService(user)) {
+  if (body.service_id === null && !hasRight(user, 'omitService')) {
     if ((await deps.subscribers.find(id, target.owner)).service_id !== null) throw missingService();
     // It has none already. Leaving the column out also keeps a service that somebody sets at this moment.
     delete values.service_id;

@@ -1,4 +1,4 @@
-/** Reads what the other rows of a list say about its staff accounts (docs/safety.md#staff-accounts). */
+/** Reads what the other rows of a list say about its panel accounts (docs/safety.md#panel-accounts). */
 import type { LostRowList, RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import type { ReplicationContext } from '../context.ts';
 import { rowsOf } from './read-lost-rows.ts';

@@ -1,4 +1,4 @@
-/** An account of the old main gives no access that either server has taken away (docs/safety.md#staff-accounts). */
+/** An account of the old main gives no access that either server has taken away (docs/safety.md#panel-accounts). */
 import { describe, expect, test } from 'vitest';
 import type { RowValues, StoredRow } from '@proxpanel/contracts/cluster/lost-rows';
 import { created } from '../../testing/main-with-lists.ts';
@@ -208,7 +208,7 @@ describe('both servers have created an account of one name', () => {
   }
 
   test('staff and a viewer are not offered as the same person', async () => {
-    expect((await (await splitWith(viewer)).options(0)).same).not.toBeNull();
+    expect(await (await splitWith(viewer)).options(0)).toMatchObject({ same: { obstacle: null } });
     const split = await splitWith({ ...viewer, is_active: 'false', staff_state: 'active' });
     expect(await split.options(0)).toMatchObject({ same: null });
   });

@@ -1,4 +1,4 @@
-/** A staff account gives access, so it needs more than its values (docs/safety.md#staff-accounts). */
+/** A panel account gives access, so it needs more than its values (docs/safety.md#panel-accounts). */
 import type { RowValues } from '@proxpanel/contracts/cluster/lost-rows';
 import { Fault } from '@proxpanel/contracts/fault';
 import { say } from '@proxpanel/contracts/messages/say';

@@ -41,7 +41,7 @@ describe('equal rows', () => {
     expect(await answer('5')).not.toHaveProperty('already_there');
   });
 
-  test('one answer takes no staff account', async () => {
+  test('one answer takes no panel account', async () => {
     const { context, id } = await aSplit([created('users', { id: '3', username: 'karim' })], {});
     const body = { if_duplicate: 'add' as const, rows: [{ number: 0, main_id: '1' }] };
     await expect(answerDuplicates(context, id, body, 'rania')).rejects.toMatchObject({ code: 'NOT_FOUND' });
@@ -146,7 +146,7 @@ test('a key does not make one invoice of main stand for a second row', async () 
   expect(await split.options(0)).toMatchObject({ same: null, add: { obstacle: null } });
 });
 
-describe('a staff account', () => {
+describe('a panel account', () => {
   const account = (username: string): RowValues => ({
     ...{ id: '3', username, role: 'admin', is_active: 'true' },
     ...{ password_hash: 'hidden:a', second_factor: null, sessions_valid_from: 'first' },

@@ -1,6 +1,6 @@
 /**
  * After a long split, an old main needs minutes to read its WAL. So it first shows the rows of its journal, as a comparison. Nobody can
- * add them yet, because they may refer to new staff accounts, which only the WAL has.
+ * add them yet, because they may refer to new panel accounts, which only the WAL has.
  */
 import type { LostRowList } from '@proxpanel/contracts/cluster/lost-rows';
 import { say } from '@proxpanel/contracts/messages/say';

@@ -111,7 +111,7 @@ export function costsOf(decision: Decision, view: View, mayGiveUp: boolean): str
 export const secretsText = (columns: readonly string[]): string =>
   listText([...new Set(columns)].map((column) => fieldWord(fieldOfColumn(column))));
 
-/** Main leaves out of a conflict what it has replaced and the old main has not touched (docs/safety.md#staff-accounts). */
+/** Main leaves out of a conflict what it has replaced and the old main has not touched (docs/safety.md#panel-accounts). */
 const keepsMainsPassword = ({ conflict }: View): boolean =>
   conflict?.old != null && conflict.main !== null && !('password_hash' in conflict.old);
 

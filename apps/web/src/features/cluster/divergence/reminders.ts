@@ -58,7 +58,7 @@ export function remindersOf(
   return reminders;
 }
 
-/** The old main's revocations reach main after the rejoin (docs/safety.md#staff-accounts). */
+/** The old main's revocations reach main after the rejoin (docs/safety.md#panel-accounts). */
 export function remindersOfGivingUp(decision: Decision): Reminder[] {
   const { row, servers, isOwnAccount } = decision;
   if (row.table !== 'users' || row.act !== 'changed') return [];

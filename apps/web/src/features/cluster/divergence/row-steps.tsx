@@ -9,7 +9,7 @@ import type { RowPlan } from './use-row-plan.ts';
 import { StepHeading, StepText, type Step } from '../../../ui/step.tsx';
 import type { Repair } from './use-repair.ts';
 
-/** The steps for the rows that main lacks: staff accounts, the rows that need no decision, and then each of the others. */
+/** The steps for the rows that main lacks: panel accounts, the rows that need no decision, and then each of the others. */
 export function useRowSteps({ list, isListOpen, mainName, old }: Repair, plan: RowPlan): Step[] {
   const { openCount, canAdd, staff, rest } = plan;
   const hasStaff = staff.current !== undefined;
@@ -30,7 +30,7 @@ export function useRowSteps({ list, isListOpen, mainName, old }: Repair, plan: R
   if (plan.isLoading) return [stepOf('add', addTitle, <StepText>{t`Checking…`}</StepText>)];
   const [wasStaff, wasDecided] = [staffId === list.id, decidedId === list.id];
   return [
-    wasStaff && stepOf('staff', t`Staff accounts`, hasStaff ? <OpenRows {...props} queue={staff} /> : null),
+    wasStaff && stepOf('staff', t`Panel accounts`, hasStaff ? <OpenRows {...props} queue={staff} /> : null),
     (canAdd || addedId === list.id || !(wasStaff || wasDecided)) &&
       stepOf('add', addTitle, canAdd ? <AddAll {...props} /> : null),
     wasDecided && stepOf('decide', t`Decide the rest`, mustDecide ? <OpenRows {...props} queue={rest} /> : null),

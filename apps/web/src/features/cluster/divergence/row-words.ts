@@ -32,7 +32,7 @@ const kinds = (): Readonly<Record<string, string>> => ({
   services: t`Service`,
   bandwidth_rules: t`Bandwidth rule`,
   nas_devices: t`Router`,
-  users: t`Staff account`,
+  users: t`Panel account`,
   api_tokens: t`API token`,
   notification_targets: t`Notification channel`,
   panel_settings: t`Company settings`,

@@ -9,7 +9,7 @@ import { type SettingsRow } from '../../../api/panel-settings.ts';
 import { useRowForm } from '../../../api/row-form.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card, Fact } from '../../../ui/card.tsx';
-import { Choice, TextField } from '../../../ui/field.tsx';
+import { Choice, TextAreaField, textAreaText, TextField } from '../../../ui/field.tsx';
 import { FormDialog } from '../../../ui/form-dialog.tsx';
 import { moneyText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
@@ -30,7 +30,7 @@ function valuesOf(row: SettingsRow | null): CompanyValues {
   return {
     company_name: row?.settings.company_name ?? '',
     currency: row?.settings.currency ?? '',
-    support_contact: row?.settings.support_contact ?? '',
+    support_contact: textAreaText(row?.settings.support_contact ?? ''),
     former_amounts: 'keep',
   };
 }
@@ -56,7 +56,7 @@ export function CompanyCard({ row }: { row: SettingsRow }) {
         </Fact>
         <Fact label={t`Currency`}>{currency}</Fact>
         <Fact label={t`Support contact`}>
-          {support_contact === '' ? t`none` : <bdi>{typedText(support_contact)}</bdi>}
+          {support_contact === '' ? t`none` : <bdi className="whitespace-pre-line">{typedText(support_contact)}</bdi>}
         </Fact>
       </dl>
       <WriteButton
@@ -121,7 +121,11 @@ function CompanyDialog({ row, onClose }: { row: SettingsRow; onClose: () => void
         {...register('currency')}
       />
       <FormerAmounts form={rowForm.form} former={(rowForm.row ?? row).settings.currency} />
-      <TextField label={t`Support contact`} error={errors.support_contact?.message} {...register('support_contact')} />
+      <TextAreaField
+        label={t`Support contact`}
+        error={errors.support_contact?.message}
+        {...register('support_contact')}
+      />
     </FormDialog>
   );
 }

@@ -3,6 +3,7 @@ import type { CurrencyTotals, InvoiceFilters, InvoiceTotals } from '@proxpanel/c
 import { invoiceStatusSchema, type Invoice } from '@proxpanel/contracts/panel/records';
 import { addressOf } from '../../../api/client.ts';
 import { notLoaded } from '../../../api/not-loaded.ts';
+import { useMayCall } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { buttonClass } from '../../../ui/button.tsx';
 import { countText, moneyText } from '../../../ui/format.ts';
@@ -70,6 +71,7 @@ function sumsText(totals: CurrencyTotals, countsCancelled: boolean): string {
 }
 
 export function ExportLink({ filters }: { filters: InvoiceFilters }) {
+  if (!useMayCall('exportInvoices')) return null;
   const address = addressOf('exportInvoices', { query: { ...filters, local_times: 'true', bom: 'true' } });
   return (
     <a className={buttonClass('plain')} href={address} download="invoices.csv">

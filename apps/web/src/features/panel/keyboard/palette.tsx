@@ -10,7 +10,7 @@ import { useNavigate } from 'react-router';
 import { toast } from 'sonner';
 import { useClusterStatus } from '../../../api/cluster-status.ts';
 import { membersOf } from '../../../api/members.ts';
-import { isAdmin, useMe } from '../../../api/session.ts';
+import { isAdmin, seesImport, useMe } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { CLUSTER_SETTINGS, CLUSTER_TAB, dialogPaths, serverAddress } from '../../../stores/cluster-address.ts';
 import { leftToRight } from '../../../stores/language.ts';
@@ -51,7 +51,8 @@ interface PaletteProps {
 export function Palette({ seesAll, pages, tabs, onClose }: PaletteProps) {
   const navigate = useNavigate();
   const { data: status } = useClusterStatus({ enabled: seesAll });
-  const allPages = [...pages, importPage(), ...(isAdmin(useMe().data) ? [undoPage()] : [])];
+  const me = useMe().data;
+  const allPages = [...pages, ...(seesImport(me) ? [importPage()] : []), ...(isAdmin(me) ? [undoPage()] : [])];
   const { typed, setTyped, found, state, searchNow } = useSubscriberSearch();
   const open: Open = (name, address, hint) => ({
     name,

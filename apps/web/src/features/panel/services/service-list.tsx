@@ -3,6 +3,7 @@ import type { Service } from '@proxpanel/contracts/panel/services';
 import { useState } from 'react';
 import { notLoaded } from '../../../api/not-loaded.ts';
 import { useCurrency } from '../../../api/panel-settings.ts';
+import { useRight } from '../../../api/session.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { Card } from '../../../ui/card.tsx';
@@ -22,21 +23,25 @@ export function ServiceList() {
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
   const services = useApiQuery('listServices');
   const { reasons } = useWrites();
+  // Staff only look up speeds and prices here.
+  const isComplete = useRight('seeBandwidthRules');
   const rows = services.data?.services ?? null;
   return (
     <div className="flex flex-col gap-5">
       <Card
         title={t`All services`}
         aside={
-          <WriteButton
-            kind="primary"
-            reasons={reasons}
-            onClick={() => {
-              setDialog({ kind: 'service', service: null });
-            }}
-          >
-            {t`Add service`}
-          </WriteButton>
+          isComplete ? (
+            <WriteButton
+              kind="primary"
+              reasons={reasons}
+              onClick={() => {
+                setDialog({ kind: 'service', service: null });
+              }}
+            >
+              {t`Add service`}
+            </WriteButton>
+          ) : null
         }
       >
         {rows === null ? (
@@ -44,10 +49,10 @@ export function ServiceList() {
         ) : rows.length === 0 ? (
           <p className="text-muted">{t`There is no service yet.`}</p>
         ) : (
-          <ServiceTable rows={rows} onOpen={setDialog} />
+          <ServiceTable rows={rows} hasActions={isComplete} onOpen={setDialog} />
         )}
       </Card>
-      {rows === null || rows.length === 0 ? null : <RuleList services={rows} onOpen={setDialog} />}
+      {!isComplete || rows === null || rows.length === 0 ? null : <RuleList services={rows} onOpen={setDialog} />}
       <ShownDialog
         dialog={dialog}
         onClose={() => {
@@ -75,7 +80,13 @@ function ShownDialog({ dialog, onClose }: { dialog: OpenDialog | null; onClose: 
 
 const quotaText = (bytes: number | null): string => (bytes === null ? t`unlimited` : bytesText(bytes));
 
-function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dialog: OpenDialog) => void }) {
+interface ServiceTableProps {
+  rows: readonly Service[];
+  hasActions: boolean;
+  onOpen: (dialog: OpenDialog) => void;
+}
+
+function ServiceTable({ rows, hasActions, onOpen }: ServiceTableProps) {
   const currency = useCurrency();
   const { reasons } = useWrites();
   const columns: Column<Service>[] = [
@@ -131,5 +142,13 @@ function ServiceTable({ rows, onOpen }: { rows: readonly Service[]; onOpen: (dia
       ),
     },
   ];
-  return <Table stacks label={t`Services`} columns={columns} rows={rows} rowKey={(row) => row.id} />;
+  return (
+    <Table
+      stacks
+      label={t`Services`}
+      columns={columns.filter(({ key }) => hasActions || key !== 'actions')}
+      rows={rows}
+      rowKey={(row) => row.id}
+    />
+  );
 }

@@ -5,7 +5,7 @@ import { Link } from 'react-router';
 import { toast } from 'sonner';
 import { useSubscriberSessions } from '../../../api/coa.ts';
 import { shownFault } from '../../../api/faults.ts';
-import { canSeeAll, useMe } from '../../../api/session.ts';
+import { seesRecords, useMe } from '../../../api/session.ts';
 import { useApiAction } from '../../../api/use-api-action.ts';
 import { useWrites } from '../../../api/writes.ts';
 import { buttonClass } from '../../../ui/button.tsx';
@@ -34,7 +34,7 @@ interface SubscriberDetailsProps {
 /** Shows one subscriber with traffic and possible actions. */
 export function SubscriberDetails({ subscriber, auditLink, invoices, onRemoved }: SubscriberDetailsProps) {
   const [dialog, setDialog] = useState<{ kind: 'edit' | 'renew' | 'remove'; subscriber: Subscriber } | null>(null);
-  const seesAll = canSeeAll(useMe().data);
+  const seesAll = seesRecords(useMe().data);
   const { reasons } = useWrites();
   // The sessions are polled, and the subscriber is not.
   const isOnline = useSubscriberSessions(subscriber.id).data?.sessions.some((session) => session.is_open);
@@ -112,7 +112,7 @@ function Facts({ subscriber, seesAll }: { subscriber: Subscriber; seesAll: boole
       <Fact label={t`Last change`}>{dateTimeText(subscriber.updated_at)}</Fact>
       {note === '' ? null : (
         <Fact label={t`Note`} wide>
-          <bdi>{typedText(note)}</bdi>
+          <bdi className="whitespace-pre-line">{typedText(note)}</bdi>
         </Fact>
       )}
     </dl>

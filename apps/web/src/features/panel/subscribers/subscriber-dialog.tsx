@@ -4,7 +4,7 @@ import { useController, useWatch, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { call } from '../../../api/client.ts';
 import { useRowForm } from '../../../api/row-form.ts';
-import { canSeeAll, isAdmin, useMe } from '../../../api/session.ts';
+import { canSeeAll, useMe, useRight } from '../../../api/session.ts';
 import { typedTimeText } from '../../../api/typed-fields.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { DayTimeField } from '../../../ui/day-fields.tsx';
@@ -116,7 +116,7 @@ function SubscriberFields({ form, row, services, resellers }: SubscriberFieldsPr
   const serviceId = useWatch({ control: form.control, name: 'service_id' });
   const { field: expiry } = useController({ control: form.control, name: 'expires_at' });
   const isNew = row === null;
-  const mayOmitService = isAdmin(me) || row?.service_id === null;
+  const mayOmitService = useRight('omitService') || row?.service_id === null;
   return (
     <div className="grid items-start gap-4 sm:grid-cols-2">
       <TextField

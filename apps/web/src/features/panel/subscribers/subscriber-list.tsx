@@ -4,7 +4,7 @@ import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import { useState } from 'react';
 import { Link } from 'react-router';
 import { notLoaded } from '../../../api/not-loaded.ts';
-import { canSeeAll, useMe } from '../../../api/session.ts';
+import { mayCall, seesImport, useMayCall, useMe, useRight } from '../../../api/session.ts';
 import { exportAddress } from '../../../api/subscribers.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { useWrites } from '../../../api/writes.ts';
@@ -35,7 +35,7 @@ export function SubscriberList() {
   const [bulkIds, setBulkIds] = useState<number[] | null>(null);
   const list = useApiQuery('listSubscribers', { query: queryOf(view, pages.cursor) });
   const selection = useSelection(filtersOf(view));
-  const mayTick = useMe().data?.user.role !== 'viewer';
+  const mayTick = useMayCall('bulkAction');
   if (invalid.length > 0) return <InvalidFilters invalid={invalid} onRemove={() => change({})} />;
   return (
     <Card
@@ -108,13 +108,16 @@ export function SubscriberList() {
 
 function ListActions({ view, onAdd }: { view: ListView; onAdd: () => void }) {
   const writes = useWrites();
+  const me = useMe().data;
   return (
     <div className="flex flex-wrap gap-2">
       <UndoLink className={buttonClass('plain')} />
-      <Link className={buttonClass('plain')} to="/subscribers/import">{t`Import`}</Link>
-      <a className={buttonClass('plain')} href={exportAddress(filtersOf(view))} download="subscribers.csv">
-        {t`Export as CSV`}
-      </a>
+      {seesImport(me) ? <Link className={buttonClass('plain')} to="/subscribers/import">{t`Import`}</Link> : null}
+      {mayCall(me, 'exportSubscribers') ? (
+        <a className={buttonClass('plain')} href={exportAddress(filtersOf(view))} download="subscribers.csv">
+          {t`Export as CSV`}
+        </a>
+      ) : null}
       <WriteButton kind="primary" reasons={writes.reasons} onClick={onAdd}>
         {t`Add subscriber`}
       </WriteButton>
@@ -130,7 +133,7 @@ function matchesText({ count, more }: Matches, view: ListView): string {
 interface SubscriberTableProps {
   view: ListView;
   rows: readonly Subscriber[];
-  /** null: this person changes nothing. */
+  /** null: this person has no bulk actions. */
   selection: Selection | null;
   /** The rows are still those of the previous filters or page. */
   isOutdated: boolean;
@@ -139,7 +142,7 @@ interface SubscriberTableProps {
 }
 
 function SubscriberTable({ view, rows, selection, isOutdated, onChange, onEdit }: SubscriberTableProps) {
-  const seesAll = canSeeAll(useMe().data);
+  const seesAll = useRight('seeAllSubscribers');
   const writes = useWrites();
   const order = (sort: ListView['sort']): NonNullable<Column<Subscriber>['order']> => {
     // The default order is newest first, so for `newest` the meaning of `descending` is reversed.
