@@ -71,7 +71,8 @@ test('staff sell and invoice, and are offered nothing that the server refuses', 
     ['Audit log', 'walid'],
   ] as const) {
     await menu.getByText(name).click();
-    await expect(page.getByRole('table', { name })).toContainText(text);
+    await expect(page.getByRole('heading', { name, exact: true })).toBeVisible();
+    await expect(page.getByRole('table')).toContainText(text);
     await expect(page.getByRole('button', { name: /^(Add|Edit|Remove)/ })).toHaveCount(0);
     await expectAccessible(page, `${name} of staff`);
   }

@@ -1,5 +1,5 @@
 import { useImage, imageAddress } from '../../../api/uploads.ts';
-import { Logo } from './logo.tsx';
+import { Logo } from '../../../ui/logo.tsx';
 
 /** Shows the logo. If there is none, shows the name. */
 export function Brand({ name }: { name: string }) {

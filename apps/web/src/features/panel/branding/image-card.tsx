@@ -14,8 +14,8 @@ import { FormFault } from '../../../ui/form-fault.tsx';
 import { bytesText, dateTimeText } from '../../../ui/format.ts';
 import { RemoveDialog } from '../../../ui/remove-dialog.tsx';
 import { WriteButton } from '../../../ui/write-button.tsx';
+import { Logo } from '../../../ui/logo.tsx';
 import { acceptedTypes, limitsText, previewOf, refusalOf } from './image-file.ts';
-import { Logo } from './logo.tsx';
 
 interface ImageCardProps {
   kind: UploadKind;

@@ -7,7 +7,7 @@ import { useController, type UseFormReturn } from 'react-hook-form';
 import { toast } from 'sonner';
 import { z } from 'zod';
 import { call } from '../../../api/client.ts';
-import { useCurrency } from '../../../api/panel-settings.ts';
+import { useFormCurrency } from '../../../api/panel-settings.ts';
 import { useNewRowForm } from '../../../api/row-form.ts';
 import { useApiQuery } from '../../../api/use-api-query.ts';
 import { leftToRight } from '../../../stores/language.ts';
@@ -36,7 +36,7 @@ const SHOWN_NOTE_LENGTH = 40;
 
 /** Creates an invoice. `subscriber` is preselected. */
 export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber | null; onClose: () => void }) {
-  const currency = useCurrency();
+  const { currency, send } = useFormCurrency();
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState(subscriber);
   const [typed, setTyped] = useDebouncedText(search, setSearch);
@@ -50,7 +50,7 @@ export function InvoiceDialog({ subscriber, onClose }: { subscriber: Subscriber 
   const rowForm = useNewRowForm({
     schema: invoiceSchema,
     empty: { subscriber_id: subscriber === null ? '' : String(subscriber.id), amount_minor: '', due_at: '' },
-    add: (body) => call('createInvoice', { body, query: { expected_currency: currency } }),
+    add: (body) => send((expected) => call('createInvoice', { body, query: expected })),
     onSaved: (saved) => {
       toast.success(
         t`Made the invoice ${{ number: leftToRight(saved.number) }} for ${{ name: saved.subscriber_name }}.`,

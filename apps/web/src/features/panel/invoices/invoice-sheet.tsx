@@ -4,7 +4,7 @@ import { imageAddress, useImage } from '../../../api/uploads.ts';
 import { Fact } from '../../../ui/card.tsx';
 import { dateText, moneyText } from '../../../ui/format.ts';
 import { typedText } from '../../../ui/typed-text.ts';
-import { Logo } from '../branding/logo.tsx';
+import { Logo } from '../../../ui/logo.tsx';
 import { StatusBadge } from './status-badge.tsx';
 
 /** An invoice as the subscriber gets it, on the screen and on paper. */
