@@ -22,10 +22,10 @@ const files = [
   'values/name',
 ];
 
-/** Finds the sentences in single quotes. */
+/** Finds the sentences in single quotes, except the descriptions for OpenAPI. */
 function messagesOf(file: string): string[] {
   const text = readFileSync(path.join(contracts, `${file}.ts`), 'utf8');
-  return [...text.matchAll(/'((?:An?|The) [^'\n]+[.@-])'/g)].map(([, message = '']) => message);
+  return [...text.matchAll(/(?<!describe\(\s*)'((?:An?|The) [^'\n]+[.@-])'/g)].map(([, message = '']) => message);
 }
 
 beforeAll(() => {

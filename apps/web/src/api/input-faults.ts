@@ -15,6 +15,7 @@ const sentences: Readonly<Record<string, MessageDescriptor>> = {
   'The user name may have at most 64 characters.': msg`The user name may have at most 64 characters.`,
   'The user name may hold only Latin letters, digits and . _ @ -': msg`The user name may hold only Latin letters, digits and . _ @ -`,
   'The user name may hold only Latin letters, digits and . _ @ : + -': msg`The user name may hold only Latin letters, digits and . _ @ : + -`,
+  'The user name may not be . or ..': msg`The user name may not be . or ..`,
   'The password is empty.': msg`The password is empty.`,
   'The password is too long.': msg`The password is too long.`,
   'The password must have at least 8 characters.': msg`The password must have at least 8 characters.`,

@@ -170,7 +170,7 @@ test('a failed search says so, and Enter repeats it', async () => {
     isDown ? refusal(503, 'DATABASE_DOWN', 'The database does not answer.') : named('sara', 7),
   );
   await user.keyboard('sara');
-  await screen.findByText('The search failed. Press Enter to try again.');
+  await screen.findByText('The search failed. Try again with Enter.');
   isDown = false;
   await user.keyboard('{Enter}');
   await expectAddress('/subscribers/7');

@@ -115,7 +115,7 @@ export function CommandPalette({ title, typed, onType, groups, search, onSearchN
 function noteOf(search: SearchState, hasItems: boolean): string | null {
   if (search === 'running') return t`Searching…`;
   if (search === 'failed')
-    return hasItems ? t`The search for subscribers failed.` : t`The search failed. Press Enter to try again.`;
+    return hasItems ? t`The search for subscribers failed.` : t`The search failed. Try again with Enter.`;
   if (hasItems) return null;
   return search === 'too_short' ? t`Type one more letter to find a subscriber.` : t`Nothing is called that.`;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { areCompatible, isOlderRelease } from './panel-versions.ts';
+import { areCompatible } from './panel-versions.ts';
 
 test.each([
   ['2.0.0', '2.0.0', true],
@@ -9,15 +9,4 @@ test.each([
 ])('%s and %s', (one, other, expected) => {
   expect(areCompatible(one, other)).toBe(expected);
   expect(areCompatible(other, one)).toBe(expected);
-});
-
-test.each([
-  ['2.2.0', true],
-  ['2.2.9+7.5e6f7a8b', true],
-  ['1.10.0', true],
-  ['2.3.0~950.1a2b3c4d', false],
-  ['2.3.0', false],
-  ['2.10.0', false],
-])('%s is an older release than 2.3.0: %s', (version, expected) => {
-  expect(isOlderRelease(version, '2.3.0')).toBe(expected);
 });

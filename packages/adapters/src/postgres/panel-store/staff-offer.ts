@@ -1,6 +1,6 @@
 /** Finds the members on which staff could not sign in. */
 import type { NodeFilePort } from '@proxpanel/cluster/ports/ports';
-import { isOlderRelease } from '@proxpanel/failover/versions/panel-versions';
+import { isOlderRelease } from '@proxpanel/contracts/values/release';
 import type { DatabasePool } from '../connections/pool.ts';
 
 const FIRST_WITH_STAFF = '2.3.0';
