@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { builtBffPath } from '@proxpanel/testbed/bff-process';
-import { makePair } from '@proxpanel/testbed/pair';
+import { makePair, waitUntilSettled } from '@proxpanel/testbed/pair';
 import { expectRefusal } from '../support/panel-status.ts';
 import { meStatus, signIn } from '../support/sessions.ts';
 import { buildRelease, mainPathIn } from './releases.ts';
@@ -41,6 +41,7 @@ test(
     await other.postgres.start();
 
     await main.bff.restart();
+    await waitUntilSettled(pair);
     expectRefusal(await main.panel().post('/api/auth/login', clerk), 'BAD_CREDENTIALS');
     const { people } = await admin.expectOk(admin.get<{ people: object[] }>('/api/people'));
     expect(people).toContainEqual(expect.objectContaining({ username: 'clerk', is_active: false }));
