@@ -91,7 +91,9 @@ test.each(MACHINE_ZONES)('a server in %s gives the speeds of the business hour a
   expect(await slowed()).toEqual([]);
   await queryIn(zone, addSession(new Date(Date.now() - 11 * 3_600_000).toISOString()));
   expect(await slowed()).toEqual([{ value: '100k/90000k' }]);
-  await database.server.query("UPDATE bandwidth_rules SET from_time = '12:00', to_time = '01:00' WHERE name = 'night'");
+  await database.server.query(
+    "DELETE FROM bandwidth_rules WHERE name = 'noon'; UPDATE bandwidth_rules SET from_time = '12:00', to_time = '01:00' WHERE name = 'night'",
+  );
   expect(await queryIn(zone, 'SELECT value FROM radgroupreply')).toEqual([{ value: '1k/1k' }]);
   expect((await createCountStore(database.panel).countForDashboard(null)).sessions.started_today).toBe(1);
   await database.server.query('DELETE FROM radacct');
