@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Subscriber } from '@proxpanel/contracts/panel/subscribers';
 import type { User } from '@proxpanel/contracts/accounts/auth';
 import type { SubscriberRejects } from '@proxpanel/contracts/radius/rejects';
 import { nextTurn } from '../next-turn.ts';
@@ -10,7 +11,10 @@ test('runs a few searches at once, and refuses only the user who has too many', 
   const answer = Promise.withResolvers<SubscriberRejects>();
   let started = 0;
   const listRejects = createRejectLister({
-    subscribers: { heldName: () => Promise.resolve({ username: 'anna', since: '2027-01-05T12:00:00.000Z' }) },
+    subscribers: {
+      find: () => Promise.resolve({ username: 'anna' } as Subscriber),
+      heldName: () => Promise.resolve({ username: 'anna', since: '2027-01-05T12:00:00.000Z' }),
+    },
     searchLogs() {
       started += 1;
       return answer.promise;

@@ -12,7 +12,7 @@ export const SEARCHES_AT_ONCE = 8;
 export const MAX_SEARCHES_PER_USER = 8;
 
 interface RejectDeps {
-  readonly subscribers: Pick<SubscriberStore, 'heldName'>;
+  readonly subscribers: Pick<SubscriberStore, 'find' | 'heldName'>;
   readonly searchLogs: (search: RejectSearch) => Promise<SubscriberRejects>;
 }
 
@@ -36,9 +36,11 @@ export function createRejectLister(deps: RejectDeps): (user: User, id: number) =
 
 async function listRejects(deps: RejectDeps, user: User, id: number): Promise<SubscriberRejects> {
   const owner = ownerOf(user);
-  const { username, since } = await deps.subscribers.heldName(id, owner);
-  if (username.length > MAX_RADIUS_NAME_LENGTH) return { rejects: [], servers: [] };
   // In another letter case, or at an earlier time, the name may be that of somebody else's subscriber.
-  const seesAll = owner === null;
-  return deps.searchLogs({ username, is_exact: !seesAll, since: seesAll ? null : since });
+  const { username, since } =
+    owner === null
+      ? { ...(await deps.subscribers.find(id, null)), since: null }
+      : await deps.subscribers.heldName(id, owner);
+  if (username.length > MAX_RADIUS_NAME_LENGTH) return { rejects: [], servers: [] };
+  return deps.searchLogs({ username, is_exact: owner !== null, since });
 }

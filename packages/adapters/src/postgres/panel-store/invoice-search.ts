@@ -16,7 +16,7 @@ import { withinDays } from './business-calendar.ts';
 import { allOf, anyOf, isGiven, type Condition } from './conditions.ts';
 import { currencyOf, readCurrency, withCurrency } from './currency.ts';
 import { readNewestFirst, type PageClauses } from './newest-first.ts';
-import { readColumns, type ColumnKinds } from './read-columns.ts';
+import { columnOrNull, readColumns, type ColumnKinds } from './read-columns.ts';
 import { conditions } from './subscriber-queries.ts';
 
 /**
@@ -126,10 +126,11 @@ export function listInvoices(panel: DatabasePool, query: ListInvoicesQuery): Pro
 /** Each batch is a query of its own, so none stays open if the caller reads slowly. */
 export async function* streamInvoices(panel: DatabasePool, filters: InvoiceFilters): AsyncGenerator<ExportedInvoice[]> {
   const parts = await panel.guard(() => conditionsOf(panel, filters));
+  const serviceName = await columnOrNull(panel, 'invoices', 'service_name');
   const currency = await panel.guard(() => currencyOf(panel.db, 'invoices'));
   const read = ({ after, orderBy, limit }: PageClauses): Promise<ExportedInvoice[]> => {
     const query = sql`
-      SELECT id, subscriber_id, subscriber_name, service_name, amount_minor, ${currency} AS currency, status, issued_at, due_at
+      SELECT id, subscriber_id, subscriber_name, ${serviceName} AS service_name, amount_minor, ${currency} AS currency, status, issued_at, due_at
         FROM invoices WHERE ${allOf([...parts, after])} ORDER BY ${orderBy} LIMIT ${limit}`;
     return readColumns(panel, query, EXPORTED_COLUMNS);
   };
