@@ -85,9 +85,11 @@ test("a router's address may be padded and have Arabic digits", async () => {
 
 test('sign-in ignores case unless two accounts differ only in it', async () => {
   expect((await login('Admin')).body).toMatchObject({ user: { username: 'admin' } });
-  for (const username of ['rob', 'Rob']) {
-    await create('/api/resellers', { username, display_name: username, password: server.adminPassword });
-  }
+  await create('/api/resellers', { username: 'rob', display_name: 'rob', password: server.adminPassword });
+  // Only earlier releases accept such a second name.
+  await server.postgres.query(
+    "INSERT INTO users (username, role, password_hash) SELECT 'Rob', role, password_hash FROM users WHERE username = 'rob'",
+  );
   for (const username of ['rob', 'Rob']) expect((await login(username)).body).toMatchObject({ user: { username } });
   expect((await login('ROB')).status).toBe(401);
 });
