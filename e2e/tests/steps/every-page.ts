@@ -37,7 +37,9 @@ const dialogEnd =
 
 /** The addresses to open on this server. The first server, subscriber and so on have the id 1. */
 export function addressesOn(place: Place): readonly string[] {
-  const paths = pagePaths.filter((path) => !afterChange.has(path) && placeOf(path) === place);
+  // A standalone server opens no dialog of a cluster. Main shows the same ones at their other addresses.
+  const isClosed = (path: string): boolean => place === 'alone' && dialogEnd.test(path);
+  const paths = pagePaths.filter((path) => !afterChange.has(path) && placeOf(path) === place && !isClosed(path));
   const addresses = paths.map((path) => (path.endsWith('/settings') ? `${path}?to=sync` : path.replace(':id', '1')));
   return addresses.map((address) => (address.endsWith('/configure') ? `${address}#advanced` : address));
 }
