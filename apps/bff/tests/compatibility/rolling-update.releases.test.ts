@@ -113,8 +113,8 @@ test.each(releases)('a pair of %s is updated under a writer', { timeout: 900_000
   expect(await readRows(panelOf(pair, other))).toMatchObject(rows);
   await expectForwarding(pair, release);
   const { servers } = await readRejects(panelOf(pair, other), 1);
-  const mainsState = release === '87156a36' ? 'outdated' : expect.not.stringMatching(/^read$/);
-  expect(servers.map(({ state }) => state)).toEqual([mainsState, 'not_set_up']);
+  const mainsStates = release === '87156a36' ? ['outdated'] : ['outdated', 'no_answer'];
+  expect(servers.map(({ state }) => state)).toEqual([expect.toBeOneOf(mainsStates), 'not_set_up']);
 
   // As `proxpanel-cluster update` does on main: it hands over first, if the versions allow that.
   const [old, updated] = await Promise.all([statusOf(pair, one), statusOf(pair, other)]);
